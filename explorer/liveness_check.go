@@ -159,7 +159,7 @@ func grouped(claims []*fate) (groups []*group) {
 func (g *group) takes(f *fate) bool {
 	none := g.fairness.Name == model.NoFairness && f.fairness.Name == model.NoFairness
 	return (none || g.fairness == f.fairness) && len(g.claims) < graph.MostClaims &&
-		len(g.conditions)+len(f.p.Given)+1 <= model.MostConditions
+		len(g.conditions)+len(f.p.Given)+1 <= model.MaxConditions
 }
 
 // add adds a claim, with the conditions that only it has.
@@ -184,21 +184,21 @@ func (g *group) add(f *fate) {
 		asked.Take, own = asked.Take|mine, mine
 	}
 	if p.Taken != nil && own != 0 {
-		g.conditions = append(g.conditions, transition.Condition{Demand: model.SeldomDemand, When: p.Taken, Name: p.Name})
+		g.conditions = append(g.conditions, transition.Condition{Demand: model.FinitelyOftenCondition, When: p.Taken, Name: p.Name})
 	}
 	g.claims, g.asked, g.own = append(g.claims, f), append(g.asked, asked), append(g.own, own)
 }
 
 // demand adds a condition to those of its kind.
-func demand(to *fair.Demands, d model.Demand, bit uint64) {
+func demand(to *fair.Demands, d model.ConditionKind, bit uint64) {
 	switch d {
-	case model.WeakDemand:
+	case model.WeakCondition:
 		to.Weak |= bit
-	case model.StrongDemand:
+	case model.StrongCondition:
 		to.Strong |= bit
-	case model.OftenDemand:
+	case model.InfinitelyOftenCondition:
 		to.Visit |= bit
-	case model.SeldomDemand:
+	case model.FinitelyOftenCondition:
 		to.Ban |= bit
 	}
 }

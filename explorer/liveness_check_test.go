@@ -109,7 +109,7 @@ func spending(starts uint8) *model.Model[uint8] {
 			switch {
 			case *s%2 == 0:
 			case *s/2 == starts:
-				out.Stopped(model.Only(0))
+				out.Stopped(model.SingleBudget(0))
 			default:
 				*out.Step() = *s + 1
 			}

@@ -79,7 +79,7 @@ func (s *search) appendStepLike(g *transition.Stepper, path *transition.Path, ta
 }
 
 // assess evaluates a property and the fairness of the specification on a lasso.
-func (c *formulaCheck) assess(p *transition.Property, lasso *transition.Lasso) (got *model.Assessment, err error) {
+func (c *formulaCheck) assess(p *transition.Property, lasso *transition.Lasso) (got *model.LassoEvaluation, err error) {
 	if failure := c.m.NewStepper(transition.Exact).Guard(func() { got, err = c.m.Assess(p, nil, lasso) }); failure != nil {
 		return nil, failure
 	}

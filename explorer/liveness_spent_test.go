@@ -24,7 +24,7 @@ func TestBudgetOfZero(t *testing.T) {
 		last := len(asked.Rules) - 1
 		step := asked.Rules[last].Expand
 		asked.Rules[last].Expand = func(s *uint8, out *model.Steps[uint8]) {
-			probe := model.NewSteps(func(model.Action, *uint8) { out.Stopped(model.Only(0)) })
+			probe := model.NewSteps(func(model.Action, *uint8) { out.Stopped(model.SingleBudget(0)) })
 			(&model.Model[uint8]{Rules: []model.Rule[uint8]{{Expand: step}}}).Expand(s, probe)
 		}
 		spared := *asked

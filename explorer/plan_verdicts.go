@@ -21,7 +21,7 @@ func combineVerdicts(r *Result[transition.State]) {
 	for i, p := range r.Properties {
 		verdicts[i] = p.Verdict
 	}
-	r.Verdict = model.Overall(verdicts, r.Exhaustive)
+	r.Verdict = model.OverallVerdict(verdicts, r.Exhaustive)
 }
 
 // weakenSearch lowers the verdict of a check without properties, because another search has not finished.

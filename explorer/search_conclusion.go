@@ -127,7 +127,7 @@ func (f *fate) verdict(record conclude.Record, untested bool) (model.Verdict, st
 func (s *search) breaks(i int) *Breaks {
 	b := &Breaks{Orbits: s.opt.Symmetry, Of: s.record.States}
 	switch subject := s.decisions[i].Property.Kind.Subject(); {
-	case !s.opt.Continue || subject == model.OfRuns:
+	case !s.opt.Continue || subject == model.OfInfiniteTraces:
 		return nil
 	case subject == model.OfSuccessors:
 		b.Found, b.Of = s.total.Deadlocks, s.total.Expanded

@@ -174,7 +174,7 @@ func compareBudgets(t *rapid.T, got []explorer.BudgetUse, want modeltest.Counts)
 				jointly += states
 			}
 		}
-		if int(b.Stopped) != want.Stopped[model.Only(i)] || int(b.Jointly) != jointly || (len(b.With) > 0) != (jointly > 0) {
+		if int(b.Stopped) != want.Stopped[model.SingleBudget(i)] || int(b.Jointly) != jointly || (len(b.With) > 0) != (jointly > 0) {
 			t.Fatalf("%s: %+v; the twin: %v", b.Constant, b, want.Stopped)
 		}
 		if b.Binds() != (b.Limit > 0 && b.Stopped+uint64(jointly) > 0) {

@@ -78,7 +78,7 @@ func soundFairness(m *transition.System, fault func(string, ...any) error) error
 		}
 		names[f.Name] = true
 		// The limit on the number of conditions applies only if a liveness check uses them.
-		for conditions := range slices.Chunk(f.Conditions, model.MostConditions) {
+		for conditions := range slices.Chunk(f.Conditions, model.MaxConditions) {
 			if _, err := m.Obligations(conditions); err != nil {
 				return fault("fairness %s: %v", f.Name, err)
 			}

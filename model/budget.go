@@ -17,8 +17,8 @@ type Budget struct {
 // has 32 at most.
 type Budgets uint32
 
-// Only is the set of the one budget i.
-func Only(i int) Budgets { return 1 << i }
+// SingleBudget is the set of the one budget i.
+func SingleBudget(i int) Budgets { return 1 << i }
 
 // Has reports whether budget i is a member.
 func (b Budgets) Has(i int) bool { return b>>i&1 != 0 }

@@ -42,7 +42,7 @@ type Constant struct {
 
 	// Compared is the value that a comparison of variants uses in the place of
 	// one that its scenario sets.
-	Compared Compared
+	Compared ComparisonOverride
 }
 
 // Prevention is what a value of a constant prevents.
@@ -60,8 +60,8 @@ const (
 	OfBounds               // of the question, and it limits what can happen: a size or a budget
 )
 
-// Compared replaces a value in comparisons. The zero value replaces none.
-type Compared struct {
+// ComparisonOverride replaces a value in comparisons. The zero value replaces none.
+type ComparisonOverride struct {
 	If  string // the value that is replaced; empty for any that is set
 	Use string
 }

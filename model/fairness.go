@@ -17,20 +17,20 @@ type Fairness[S comparable] struct {
 	Conditions []Condition[S]
 }
 
-// Demand is what a condition asks of a run.
-type Demand uint8
+// ConditionKind is what a condition asks of a run.
+type ConditionKind uint8
 
 const (
-	// WeakDemand: if such steps are enabled from some moment on, they are taken
+	// WeakCondition: if such steps are enabled from some moment on, they are taken
 	// again and again.
-	WeakDemand Demand = iota
-	// StrongDemand: if such steps are enabled again and again, they are taken
+	WeakCondition ConditionKind = iota
+	// StrongCondition: if such steps are enabled again and again, they are taken
 	// again and again.
-	StrongDemand
-	// OftenDemand: states of At are met again and again.
-	OftenDemand
-	// SeldomDemand: from some moment on, no such step is taken.
-	SeldomDemand
+	StrongCondition
+	// InfinitelyOftenCondition: states of At are met again and again.
+	InfinitelyOftenCondition
+	// FinitelyOftenCondition: from some moment on, no such step is taken.
+	FinitelyOftenCondition
 )
 
 var demands = [...]string{"weak fairness of ", "strong fairness of ", "infinitely often: ", "only finitely often: "}
@@ -38,7 +38,7 @@ var demands = [...]string{"weak fairness of ", "strong fairness of ", "infinitel
 // Condition is one of a Fairness. Weak, Strong, InfinitelyOften and FinitelyOften
 // make one.
 type Condition[S comparable] struct {
-	Demand Demand
+	Demand ConditionKind
 	// Steps are the rules it is about, or some of their instances: "Fetch",
 	// "Fetch b2", "Send * b2", in which the star is any argument. Several are
 	// one condition: any of them will do. None are all steps of the model.
@@ -53,22 +53,22 @@ type Condition[S comparable] struct {
 
 // Weak is weak fairness of these steps, of all together if there are none.
 func Weak[S comparable](steps ...string) Condition[S] {
-	return Condition[S]{Demand: WeakDemand, Steps: steps}
+	return Condition[S]{Demand: WeakCondition, Steps: steps}
 }
 
 // Strong is strong fairness of these steps, of all together if there are none.
 func Strong[S comparable](steps ...string) Condition[S] {
-	return Condition[S]{Demand: StrongDemand, Steps: steps}
+	return Condition[S]{Demand: StrongCondition, Steps: steps}
 }
 
 // InfinitelyOften asks for states of at again and again.
 func InfinitelyOften[S comparable](name string, at func(s *S) bool) Condition[S] {
-	return Condition[S]{Demand: OftenDemand, Name: name, At: at}
+	return Condition[S]{Demand: InfinitelyOftenCondition, Name: name, At: at}
 }
 
 // FinitelyOften asks that these steps come to an end.
 func FinitelyOften[S comparable](steps ...string) Condition[S] {
-	return Condition[S]{Demand: SeldomDemand, Steps: steps}
+	return Condition[S]{Demand: FinitelyOftenCondition, Steps: steps}
 }
 
 // While is the condition, kept to steps out of states of when; words say which,
@@ -82,7 +82,7 @@ func (c Condition[S]) While(words string, when func(before *S) bool) Condition[S
 // String is the condition as reports have it.
 func (c Condition[S]) String() string { return conditionText(c.Demand, c.Name, c.Steps) }
 
-func conditionText(d Demand, name string, steps []string) string {
+func conditionText(d ConditionKind, name string, steps []string) string {
 	if name != "" {
 		return demands[d] + name
 	}
@@ -96,8 +96,8 @@ func stepsText(steps []string) string {
 	return strings.Join(steps, " or ")
 }
 
-// DemandOf is how the text of a condition begins: what it asks of a run.
-func DemandOf(condition string) string {
+// ConditionPrefix is how the text of a condition begins: what it asks of a run.
+func ConditionPrefix(condition string) string {
 	for _, demand := range demands {
 		if strings.HasPrefix(condition, demand) {
 			return demand
@@ -160,15 +160,15 @@ func fairnessNames(untyped unsafe.Pointer) []string {
 	return append(names, NoFairness)
 }
 
-// MostConditions is how many conditions a fairness set may have together with
+// MaxConditions is how many conditions a fairness set may have together with
 // what a claim is given.
-const MostConditions = 64
+const MaxConditions = 64
 
-// Obligations are conditions, made ready to be asked of steps: condition i is
+// CompiledConditions are conditions, made ready to be asked of steps: condition i is
 // bit i of a set.
-type Obligations[S comparable] struct{ table conditionTable }
+type CompiledConditions[S comparable] struct{ table conditionTable }
 
-// conditionTable implements Obligations for states of any type.
+// conditionTable implements CompiledConditions for states of any type.
 type conditionTable struct {
 	model  unsafe.Pointer
 	list   []tableEntry
@@ -180,7 +180,7 @@ type conditionTable struct {
 
 // tableEntry is what a conditionTable keeps of a Condition besides its patterns.
 type tableEntry struct {
-	demand Demand
+	demand ConditionKind
 	text   string
 	at     func(s *raw) bool
 }
@@ -194,21 +194,21 @@ type pattern struct {
 
 // Obligations makes conditions ready. It complains of steps that the model does
 // not have.
-func (m *Model[S]) Obligations(conditions []Condition[S]) (*Obligations[S], error) {
+func (m *Model[S]) Obligations(conditions []Condition[S]) (*CompiledConditions[S], error) {
 	o, err := newConditionTable(unsafe.Pointer(m), unsafe.Pointer(&conditions))
-	return (*Obligations[S])(unsafe.Pointer(o)), err
+	return (*CompiledConditions[S])(unsafe.Pointer(o)), err
 }
 
 func newConditionTable(untyped, list unsafe.Pointer) (*conditionTable, error) {
 	m, conditions := (*untypedModel)(untyped), *(*[]Condition[raw])(list)
-	if len(conditions) > MostConditions {
-		return nil, fmt.Errorf("model: %d fairness conditions exceed the limit of %d; combine interchangeable actions in one condition", len(conditions), MostConditions)
+	if len(conditions) > MaxConditions {
+		return nil, fmt.Errorf("model: %d fairness conditions exceed the limit of %d; combine interchangeable actions in one condition", len(conditions), MaxConditions)
 	}
 	o := &conditionTable{model: untyped, byRule: make([][]pattern, len(m.Rules))}
 	for i, c := range conditions {
 		o.list = append(o.list, tableEntry{c.Demand, c.String(), c.At})
 		o.masks[c.Demand] |= 1 << i
-		if c.Demand == OftenDemand {
+		if c.Demand == InfinitelyOftenCondition {
 			if c.At == nil {
 				return nil, fmt.Errorf("model: the condition %q has no At; set At to a state predicate", c)
 			}
@@ -286,14 +286,14 @@ func (p Param) value(text string) int16 {
 }
 
 // Len is the number of conditions.
-func (o *Obligations[S]) Len() int { return len(o.table.list) }
+func (o *CompiledConditions[S]) Len() int { return len(o.table.list) }
 
 // Text is condition i as reports have it.
-func (o *Obligations[S]) Text(i int) string { return o.table.list[i].text }
+func (o *CompiledConditions[S]) Text(i int) string { return o.table.list[i].text }
 
 // Expand is the model's, and has rules whose budget is 0 tell as well what that
 // stops, if a condition is about them.
-func (o *Obligations[S]) Expand(s *S, out *Gatherer[S]) {
+func (o *CompiledConditions[S]) Expand(s *S, out *Gatherer[S]) {
 	o.table.expand(unsafe.Pointer(s), &out.buffer)
 }
 
@@ -306,7 +306,7 @@ func (o *conditionTable) expand(s unsafe.Pointer, out *stepBuffer) {
 }
 
 // Served are the conditions that a step is of. It must not repeat the state.
-func (o *Obligations[S]) Served(before *S, a Action, after *S) (set uint64) {
+func (o *CompiledConditions[S]) Served(before *S, a Action, after *S) (set uint64) {
 	return o.table.served((*raw)(unsafe.Pointer(before)), a, (*raw)(unsafe.Pointer(after)))
 }
 
@@ -320,11 +320,11 @@ func (o *conditionTable) served(before *raw, a Action, after *raw) (set uint64) 
 }
 
 // ServedBy are the conditions that a stopped step would be of.
-func (o *Obligations[S]) ServedBy(s *S, stop Stop) (set uint64) {
+func (o *CompiledConditions[S]) ServedBy(s *S, stop BlockedStep) (set uint64) {
 	return o.table.servedBy((*raw)(unsafe.Pointer(s)), stop)
 }
 
-func (o *conditionTable) servedBy(s *raw, stop Stop) (set uint64) {
+func (o *conditionTable) servedBy(s *raw, stop BlockedStep) (set uint64) {
 	if !stop.Any {
 		return o.served(s, stop.Action, s)
 	}
@@ -346,7 +346,7 @@ func (p *pattern) fits(args *Args) bool {
 }
 
 // Met are the conditions about states that a state meets.
-func (o *Obligations[S]) Met(s *S) (set uint64) { return o.table.met((*raw)(unsafe.Pointer(s))) }
+func (o *CompiledConditions[S]) Met(s *S) (set uint64) { return o.table.met((*raw)(unsafe.Pointer(s))) }
 
 func (o *conditionTable) met(s *raw) (set uint64) {
 	for _, i := range o.at {

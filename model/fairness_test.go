@@ -28,7 +28,7 @@ func ring() *model.Model[uint8] {
 			}},
 			{Name: "Pick", Params: node, Expand: func(s *uint8, out *model.Steps[uint8]) {
 				if *s == 3 {
-					out.Stopped(model.Only(0), 1)
+					out.Stopped(model.SingleBudget(0), 1)
 				}
 			}},
 			{Name: "Look", Params: node, Expand: func(s *uint8, out *model.Steps[uint8]) { out.Step(0) }},

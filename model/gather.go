@@ -106,9 +106,9 @@ func (g *Gatherer[S]) Stopped() (alone Budgets, jointly []Budgets) {
 	return g.buffer.alone, g.buffer.jointly
 }
 
-// Stop is a step that budgets kept a rule from taking: of the instance that the
+// BlockedStep is a step that budgets kept a rule from taking: of the instance that the
 // action is, or of Any.
-type Stop struct {
+type BlockedStep struct {
 	Action Action
 	Any    bool
 	By     Budgets
@@ -119,7 +119,7 @@ func (g *Gatherer[S]) NoteStops(wanted bool) { g.buffer.noting = wanted }
 
 // Stops are the steps that budgets stopped in the state gathered last. The
 // slice is valid until the next state.
-func (g *Gatherer[S]) Stops() []Stop { return g.buffer.stops }
+func (g *Gatherer[S]) Stops() []BlockedStep { return g.buffer.stops }
 
 // Rule is the index of the rule that was applied last: the culprit when a
 // rule panics.

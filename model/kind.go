@@ -30,10 +30,10 @@ const (
 type Subject uint8
 
 const (
-	OfStates     Subject = iota // a state alone
-	OfSteps                     // a step: a state, an action and the state it leads to
-	OfSuccessors                // a state and whether it has any successor
-	OfRuns                      // a run that goes on for ever: a Lasso
+	OfStates         Subject = iota // a state alone
+	OfSteps                         // a step: a state, an action and the state it leads to
+	OfSuccessors                    // a state and whether it has any successor
+	OfInfiniteTraces                // a run that goes on for ever: a Lasso
 )
 
 // kinds is the table of kinds.
@@ -47,16 +47,16 @@ var kinds = [...]struct {
 	Reachable: {"reachable", OfStates, true},
 	Deadlock:  {"always", OfSuccessors, false},
 
-	Eventually:          {"eventually", OfRuns, false},
-	AlwaysEventually:    {"always-eventually", OfRuns, false},
-	EventuallyAlways:    {"eventually-always", OfRuns, false},
-	LeadsTo:             {"leads-to", OfRuns, false},
-	AlwaysEventuallyHas: {"always-eventually-step", OfRuns, false},
-	EventuallyNeverHas:  {"eventually-never-step", OfRuns, false},
+	Eventually:          {"eventually", OfInfiniteTraces, false},
+	AlwaysEventually:    {"always-eventually", OfInfiniteTraces, false},
+	EventuallyAlways:    {"eventually-always", OfInfiniteTraces, false},
+	LeadsTo:             {"leads-to", OfInfiniteTraces, false},
+	AlwaysEventuallyHas: {"always-eventually-step", OfInfiniteTraces, false},
+	EventuallyNeverHas:  {"eventually-never-step", OfInfiniteTraces, false},
 
 	ReachableStep: {"reachable-step", OfSteps, true},
 
-	TemporalFormula: {"temporal", OfRuns, false},
+	TemporalFormula: {"temporal", OfInfiniteTraces, false},
 }
 
 // String is the kind as lists, results and traces have it. That a state has a
@@ -76,7 +76,7 @@ func Kinds() []Kind {
 func (k Kind) Subject() Subject { return kinds[k].subject }
 
 // Temporal reports whether the kind is about what a run does in the long run.
-func (k Kind) Temporal() bool { return kinds[k].subject == OfRuns }
+func (k Kind) Temporal() bool { return kinds[k].subject == OfInfiniteTraces }
 
 // Asks tells which of From, To and Taken a property of a temporal kind needs.
 func (k Kind) Asks() (from, to, taken bool) {
@@ -97,9 +97,9 @@ func (k Kind) IsGoal() bool { return kinds[k].goal }
 // deadlocks; no property of a model may have it.
 const DeadlockName = "deadlock"
 
-// NoDeadlock is the property that some rule is enabled in every reachable
+// noDeadlock is the property that some rule is enabled in every reachable
 // state. No model lists it: a run checks it if it is named.
-func NoDeadlock[S comparable]() *Property[S] {
+func noDeadlock[S comparable]() *Property[S] {
 	return &Property[S]{Name: DeadlockName, Doc: "Some action is enabled in every reachable state.", Kind: Deadlock,
 		OnRequest: true}
 }

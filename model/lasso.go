@@ -6,8 +6,8 @@ import (
 	"unsafe"
 )
 
-// Assessment is what a lasso is to a temporal claim.
-type Assessment struct {
+// LassoEvaluation is what a lasso is to a temporal claim.
+type LassoEvaluation struct {
 	Broken   bool   // the lasso is fair and breaks the claim
 	Why      string // in either case
 	Evidence []Evidence
@@ -23,7 +23,7 @@ type Evidence struct {
 // Assess reports whether a lasso of m breaks the temporal claim p under f; nil
 // is no fairness. It goes by the definitions, state by state, and shares nothing
 // with a search. That the lasso is a run of m is for its caller to know.
-func (m *Model[S]) Assess(p *Property[S], f *Fairness[S], lasso *Lasso[S]) (*Assessment, error) {
+func (m *Model[S]) Assess(p *Property[S], f *Fairness[S], lasso *Lasso[S]) (*LassoEvaluation, error) {
 	states := make([]unsafe.Pointer, 1+len(lasso.Steps))
 	states[0] = unsafe.Pointer(&lasso.Start)
 	for i := range lasso.Steps {
@@ -32,9 +32,9 @@ func (m *Model[S]) Assess(p *Property[S], f *Fairness[S], lasso *Lasso[S]) (*Ass
 	return assess(unsafe.Pointer(m), unsafe.Sizeof(lasso.Start), unsafe.Pointer(p), unsafe.Pointer(f), states, lasso.Loop)
 }
 
-func assess(m unsafe.Pointer, size uintptr, property, fairness unsafe.Pointer, states []unsafe.Pointer, loop int) (*Assessment, error) {
+func assess(m unsafe.Pointer, size uintptr, property, fairness unsafe.Pointer, states []unsafe.Pointer, loop int) (*LassoEvaluation, error) {
 	p, lasso := (*Property[raw])(property), &untypedLasso{states, size, loop}
-	var first *Assessment
+	var first *LassoEvaluation
 	for _, one := range p.Instances() {
 		got, err := assessInstance((*untypedModel)(m), &one, (*Fairness[raw])(fairness), lasso)
 		if err != nil {
@@ -54,7 +54,7 @@ func assess(m unsafe.Pointer, size uintptr, property, fairness unsafe.Pointer, s
 }
 
 // assessInstance is Assess of a claim that is not made of others.
-func assessInstance(m *untypedModel, p *Property[raw], f *Fairness[raw], lasso *untypedLasso) (*Assessment, error) {
+func assessInstance(m *untypedModel, p *Property[raw], f *Fairness[raw], lasso *untypedLasso) (*LassoEvaluation, error) {
 	var conditions []Condition[raw]
 	if f != nil {
 		conditions = append(conditions, f.Conditions...)
@@ -68,7 +68,7 @@ func assessInstance(m *untypedModel, p *Property[raw], f *Fairness[raw], lasso *
 	}
 	r := &round{m: m, o: o, lasso: lasso}
 	r.look(p)
-	out := &Assessment{}
+	out := &LassoEvaluation{}
 	fair := true
 	for i := range o.Len() {
 		e := r.evidence(i)
@@ -87,7 +87,7 @@ func assessInstance(m *untypedModel, p *Property[raw], f *Fairness[raw], lasso *
 // round is what is seen on the way once around a loop.
 type round struct {
 	m     *untypedModel
-	o     *Obligations[raw]
+	o     *CompiledConditions[raw]
 	lasso *untypedLasso
 
 	taken   []uint64 // by step of the loop: the conditions that it is a step of
@@ -177,13 +177,13 @@ func (r *round) evidence(i int) Evidence {
 	taken, off, on, met := first(r.taken, i, true), first(r.enabled, i, false), first(r.enabled, i, true), first(r.met, i, true)
 	stays := r.lasso.loop == r.lasso.last()
 	switch d := r.o.table.list[i].demand; {
-	case d == OftenDemand && met >= 0:
+	case d == InfinitelyOftenCondition && met >= 0:
 		e.Words = "met " + r.place(met)
-	case d == OftenDemand:
+	case d == InfinitelyOftenCondition:
 		e.Met, e.Words = false, "never met in the cycle"
-	case d == SeldomDemand && taken >= 0:
+	case d == FinitelyOftenCondition && taken >= 0:
 		e.Met, e.Words = false, "taken in step "+r.number(taken+1)+", in every repetition of the cycle"
-	case d == SeldomDemand:
+	case d == FinitelyOftenCondition:
 		e.Words = "not taken in the cycle"
 	case taken >= 0:
 		e.Words = "taken in step " + r.number(taken+1)
@@ -191,7 +191,7 @@ func (r *round) evidence(i int) Evidence {
 		e.Words = "not enabled here"
 	case on < 0:
 		e.Words = "never enabled in the cycle"
-	case d == WeakDemand && off >= 0:
+	case d == WeakCondition && off >= 0:
 		e.Words = "not enabled " + r.place(off)
 	case r.waiting(i) >= 0:
 		k := r.waiting(i)

@@ -36,7 +36,7 @@ type stepBuffer struct {
 	alone   Budgets
 	jointly []Budgets // each once
 	noting  bool      // stops are wanted
-	stops   []Stop
+	stops   []BlockedStep
 	model   unsafe.Pointer // the Model that was expanded last
 	rules   []present      // its rules
 	_       [16]uint64
@@ -140,7 +140,7 @@ func (o *stepBuffer) stopped(by Budgets, args []uint8) {
 
 // note keeps what was stopped, for who has asked.
 func (o *stepBuffer) note(by Budgets, args []uint8) {
-	stop := Stop{Action: Action{Rule: o.rule}, By: by, Any: len(args) == 0}
+	stop := BlockedStep{Action: Action{Rule: o.rule}, By: by, Any: len(args) == 0}
 	copy(stop.Action.Args[:], args)
 	o.stops = append(o.stops, stop)
 }

@@ -55,8 +55,8 @@ type Variant struct {
 	Model string // the template that it is, if it is one
 }
 
-// NotThere is the value in Set of a constant that has no meaning in a variant.
-const NotThere = "n/a"
+// NotApplicable is the value in Set of a constant that has no meaning in a variant.
+const NotApplicable = "n/a"
 
 // Key is the constant whose values are the variants, "" if there is none.
 func (v *Variants) Key() string {
@@ -214,7 +214,7 @@ func (v *Variants) Changes(name string, list []Constant) (out []Change) {
 		return nil
 	}
 	effect := func(cell string) string {
-		if cell == NotThere {
+		if cell == NotApplicable {
 			return "off"
 		}
 		return cell
@@ -244,7 +244,7 @@ func (v *Variants) Over(list ...Constant) func(set map[string]string) ([]Constan
 		doc := "The " + first.One + " of " + v.Subject + "."
 		out := []Constant{{Name: v.Constant, Doc: doc, Default: name, Choices: v.Names()}}
 		for _, c := range list {
-			if value, ok := v.Cell(name, c.Name); ok && value != NotThere {
+			if value, ok := v.Cell(name, c.Name); ok && value != NotApplicable {
 				c.Default = value
 			}
 			out = append(out, c)

@@ -13,9 +13,9 @@ import (
 func lamps() *model.Variants {
 	return &model.Variants{Subject: "counting", Constant: "era", Families: []model.Family{
 		{Name: "eras", One: "era", List: []model.Variant{
-			{Name: "old", Set: map[string]string{"red": model.NotThere, "green": "off"}},
+			{Name: "old", Set: map[string]string{"red": model.NotApplicable, "green": "off"}},
 			{Name: "mid", Set: map[string]string{"red": "off", "green": "on"}},
-			{Name: "new", Set: map[string]string{"red": "on", "green": model.NotThere}},
+			{Name: "new", Set: map[string]string{"red": "on", "green": model.NotApplicable}},
 		}},
 		{Name: "years", One: "year", List: []model.Variant{
 			{Name: "1999", Of: "mid"},

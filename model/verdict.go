@@ -25,11 +25,11 @@ func Expectable() []Verdict {
 	return []Verdict{Holds, HoldsWithinBounds, Violated, Reached, Unreachable, Vacuous}
 }
 
-// Overall is the verdict on a run: the worst of its properties. Holds is said
+// OverallVerdict is the verdict on a run: the worst of its properties. Holds is said
 // only of claims, and only if one of them was put to the test: of goals alone
 // it is that they are reachable, of premises that were never true vacuous.
 // Without properties it says whether all was explored.
-func Overall(properties []Verdict, exhaustive bool) Verdict {
+func OverallVerdict(properties []Verdict, exhaustive bool) Verdict {
 	for _, worst := range []Verdict{Violated, Unreachable, Inconclusive} {
 		if slices.Contains(properties, worst) {
 			return worst

@@ -10,8 +10,8 @@ import (
 	"mc/internal/base/program"
 )
 
-// Meant is the variant that a name stands for.
-type Meant struct {
+// ResolvedVariant is the variant that a name stands for.
+type ResolvedVariant struct {
 	Name string            // of a variant
 	Set  map[string]string // what differs from it all the same
 	Said string            // "modeled as 3.7"; empty if the name is the variant's own
@@ -23,12 +23,12 @@ type Meant struct {
 // Resolve finds the variant that a name stands for: one of that name, one that
 // it is another name of, or, of a family whose names are versions, the one that
 // a version goes by: the latest earlier patch of its branch, or the newest if it is newer than all.
-func (v *Variants) Resolve(name string) (Meant, error) {
+func (v *Variants) Resolve(name string) (ResolvedVariant, error) {
 	if _, _, ok := v.Find(name); ok {
-		return Meant{Name: name}, nil
+		return ResolvedVariant{Name: name}, nil
 	}
 	if v == nil {
-		return Meant{}, fmt.Errorf("unknown version %q: the model has no protocol versions", name)
+		return ResolvedVariant{}, fmt.Errorf("unknown version %q: the model has no protocol versions", name)
 	}
 	for i := range v.Families {
 		f := &v.Families[i]
@@ -39,7 +39,7 @@ func (v *Variants) Resolve(name string) (Meant, error) {
 			return f.version(name, v.VersionKey())
 		}
 	}
-	return Meant{}, fmt.Errorf("there is no %s %q%s", v.kinds(), name, DidYouMean(name, v.words()))
+	return ResolvedVariant{}, fmt.Errorf("there is no %s %q%s", v.kinds(), name, DidYouMean(name, v.words()))
 }
 
 // kinds is what the members of the families are: "generation or release".
@@ -67,17 +67,17 @@ func (f *Family) other(name string) (Variant, bool) {
 
 // also finds what a name is another name of. If the model has a constant for the
 // exact version, that constant replaces the values that differ.
-func (f *Family) also(name, versionKey string) (Meant, bool) {
+func (f *Family) also(name, versionKey string) (ResolvedVariant, bool) {
 	one, ok := f.other(name)
 	if !ok {
-		return Meant{}, false
+		return ResolvedVariant{}, false
 	}
 	if !f.Versions && len(one.Set) == 0 { // A plain alias is not an exact version.
 		versionKey = ""
 	}
 	var changes []string
 	for _, key := range slices.Sorted(maps.Keys(one.Set)) {
-		if one.Set[key] != NotThere {
+		if one.Set[key] != NotApplicable {
 			changes = append(changes, key+"="+one.Set[key])
 		}
 	}
@@ -101,19 +101,19 @@ func (f *Family) also(name, versionKey string) (Meant, bool) {
 	if versionKey != "" {
 		one.Set = map[string]string{versionKey: name}
 	}
-	return Meant{Name: one.Of, Set: one.Set, Said: said, Brief: brief}, true
+	return ResolvedVariant{Name: one.Of, Set: one.Set, Said: said, Brief: brief}, true
 }
 
 // known finds a version that is a member or another name of one.
-func (f *Family) known(name, versionKey string) (Meant, bool) {
+func (f *Family) known(name, versionKey string) (ResolvedVariant, bool) {
 	if slices.ContainsFunc(f.List, func(one Variant) bool { return one.Name == name }) {
-		return Meant{Name: name}, true
+		return ResolvedVariant{Name: name}, true
 	}
 	return f.also(name, versionKey)
 }
 
 // assumed resolves an unknown version as a known one, and says why.
-func (f *Family) assumed(known, versionKey, why string) Meant {
+func (f *Family) assumed(known, versionKey, why string) ResolvedVariant {
 	m, _ := f.known(known, versionKey)
 	reason := why + ", so mc treats it as " + known
 	if m.Said != "" {
@@ -124,7 +124,7 @@ func (f *Family) assumed(known, versionKey, why string) Meant {
 }
 
 // version finds what a version goes by that is no member of the family.
-func (f *Family) version(name, versionKey string) (Meant, error) {
+func (f *Family) version(name, versionKey string) (ResolvedVariant, error) {
 	all := f.versions()
 	given, _ := parts(name)
 	first, last := all[0], all[len(all)-1]
@@ -155,13 +155,13 @@ func (f *Family) version(name, versionKey string) (Meant, error) {
 	}
 	one, _ = parts(first)
 	if slices.Compare(given, one) < 0 {
-		return Meant{}, fmt.Errorf("%s %s is not modeled; the oldest is %s", f.One, name, first)
+		return ResolvedVariant{}, fmt.Errorf("%s %s is not modeled; the oldest is %s", f.One, name, first)
 	}
 	i := slices.IndexFunc(all, func(v string) bool { one, _ := parts(v); return slices.Compare(one, given) > 0 })
 	if i < 0 { // the newest version, spelled with leading zeros
-		return Meant{}, fmt.Errorf("there is no %s %s; the nearest is %s", f.One, name, last)
+		return ResolvedVariant{}, fmt.Errorf("there is no %s %s; the nearest is %s", f.One, name, last)
 	}
-	return Meant{}, fmt.Errorf("there is no %s %s; the nearest are %s and %s", f.One, name, all[i-1], all[i])
+	return ResolvedVariant{}, fmt.Errorf("there is no %s %s; the nearest are %s and %s", f.One, name, all[i-1], all[i])
 }
 
 // versions are the names that are versions, oldest first.

@@ -145,7 +145,7 @@ type Turn struct {
 	// though it lacks r1". In a model with an ISR, that of an Election or a Commit only gives its reason.
 	Cause string
 
-	// ToWatermark marks a Cut in which a replica truncates its log to its own high watermark.
+	// ToWatermark marks a Truncation in which a replica truncates its log to its own high watermark.
 	ToWatermark bool
 }
 
@@ -155,13 +155,13 @@ type TurnKind string
 
 // The kinds of turns.
 const (
-	Election TurnKind = "election" // who is to lead changes: a chapter begins
-	Missed   TurnKind = "missed"   // somebody acts without having learned of something
-	Belief   TurnKind = "belief"   // somebody goes by what is not true any more
-	Commit   TurnKind = "commit"   // what counts from now on
-	Cut      TurnKind = "cut"      // something is given up as the protocol has it
-	Loss     TurnKind = "loss"     // something is gone that nobody gave up
-	Failure  TurnKind = "failure"  // something stops, or cannot be reached
+	Election     TurnKind = "election" // who is to lead changes: a chapter begins
+	MissedUpdate TurnKind = "missed"   // somebody acts without having learned of something
+	StaleBelief  TurnKind = "belief"   // somebody goes by what is not true any more
+	Commit       TurnKind = "commit"   // what counts from now on
+	Truncation   TurnKind = "cut"      // something is given up as the protocol has it
+	Loss         TurnKind = "loss"     // something is gone that nobody gave up
+	Failure      TurnKind = "failure"  // something stops, or cannot be reached
 )
 
 // Held is what a step did not bring about, and why: "the high watermark of b1 stays at 0:
@@ -171,12 +171,6 @@ type Held struct {
 	About string // what stays as it is: "the high watermark of b1"
 	Words string // a sentence, with its end
 }
-
-// Namer is a part of a state that is something else than its bits to people and other
-// programs: a set (Names), a map of numbers (map[int]int), a name (string), a number
-// (int), a list of such things or a struct of them. A number that has a String alone is
-// that name.
-type Namer interface{ Named() any }
 
 // Names are the members of a set.
 type Names []string

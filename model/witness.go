@@ -22,8 +22,8 @@ type (
 	Offset     int    // a place in a log
 )
 
-// Several stands for several parts of a witness: a set of brokers, say.
-type Several interface{ Parts() []any }
+// composite stands for several parts of a witness, such as a set of brokers.
+type composite interface{ Parts() []any }
 
 // Wrong words a witness as fmt.Errorf words an error. Arguments that can be
 // parts of a witness are kept as what it speaks of:
@@ -51,7 +51,7 @@ func (w *Witness) keep(parts []any) {
 			w.Records = append(w.Records, string(p))
 		case Offset:
 			w.Offsets = append(w.Offsets, int(p))
-		case Several:
+		case composite:
 			w.keep(p.Parts())
 		}
 	}

@@ -13,7 +13,7 @@ import (
 
 // eventful draws a run whose steps mean something, or nothing.
 func eventful(t *rapid.T) *File {
-	kinds := []model.TurnKind{model.Election, model.Missed, model.Belief, model.Commit, model.Cut, model.Loss, model.Failure}
+	kinds := []model.TurnKind{model.Election, model.MissedUpdate, model.StaleBelief, model.Commit, model.Truncation, model.Loss, model.Failure}
 	f := &File{Verdict: model.Violated, Steps: make([]Event, rapid.IntRange(0, 60).Draw(t, "steps"))}
 	for i := range f.Steps {
 		for k := range max(0, rapid.IntRange(-4, 3).Draw(t, "turns")) {
@@ -74,11 +74,11 @@ func TestChaptersBeginAtElections(t *testing.T) {
 		f.Steps[step-1].Turns = append(f.Steps[step-1].Turns, model.Turn{Kind: kind, Words: words})
 	}
 	at(1, model.Election, "b3 is elected")
-	at(3, model.Belief, "b1 appends")
+	at(3, model.StaleBelief, "b1 appends")
 	at(10, model.Election, "b1 is elected")
-	at(12, model.Missed, "b1 missed")
-	at(12, model.Belief, "b1 counts")
-	at(14, model.Cut, "b2 cuts")
+	at(12, model.MissedUpdate, "b1 missed")
+	at(12, model.StaleBelief, "b1 counts")
+	at(14, model.Truncation, "b2 cuts")
 	at(17, model.Election, "b2 is elected")
 	at(19, model.Commit, "committed")
 	want := []Chapter{

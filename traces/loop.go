@@ -104,7 +104,7 @@ func recordLasso(m *executor, lasso *transition.Lasso, meta Meta) (*File, error)
 }
 
 // assess asks what a run that goes on for ever is to a claim about such runs.
-func assess(m *executor, p *transition.Property, l *Loop, lasso *transition.Lasso) (*model.Assessment, error) {
+func assess(m *executor, p *transition.Property, l *Loop, lasso *transition.Lasso) (*model.LassoEvaluation, error) {
 	name := l.Fairness
 	if name == "" {
 		name = model.NoFairness

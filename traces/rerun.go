@@ -80,7 +80,7 @@ func isBounded(m *executor, s transition.State, rule int, e *Event) bool {
 	m.rules.NoteStops(true)
 	defer m.rules.NoteStops(false)
 	m.successors(s.Ptr())
-	return m.Rules[rule].Spent || slices.ContainsFunc(m.rules.Stops(), func(stop model.Stop) bool {
+	return m.Rules[rule].Spent || slices.ContainsFunc(m.rules.Stops(), func(stop model.BlockedStep) bool {
 		return int(stop.Action.Rule) == rule && (stop.Any || m.hasLabel(stop.Action, e))
 	})
 }

@@ -162,7 +162,7 @@ func (c *check) result() Result {
 			r.Cut.Reasons = append(r.Cut.Reasons, *why)
 		}
 	}
-	r.Verdict = model.Overall(verdicts, r.Exhaustive)
+	r.Verdict = model.OverallVerdict(verdicts, r.Exhaustive)
 	for i, reason := range r.Cut.Reasons {
 		if reason.Kind == explorer.Timeout {
 			r.Cut.Reasons[i].Limit = uint64(c.o.Timeout) // The levels have used it up together.

@@ -42,7 +42,7 @@ func newProperty(m *transition.System, p *transition.Property, fairnessName stri
 		return nil
 	}
 	fairness := declaredFairness(m, p, fairnessName)
-	if fairness == nil || slices.ContainsFunc(fairness.Conditions, func(c transition.Condition) bool { return c.Demand != model.WeakDemand }) {
+	if fairness == nil || slices.ContainsFunc(fairness.Conditions, func(c transition.Condition) bool { return c.Demand != model.WeakCondition }) {
 		return nil
 	}
 	conditions, err := m.Obligations(fairness.Conditions)

@@ -105,7 +105,7 @@ func (c Cell) FixedIn(v *model.Variants, release string) bool {
 	for _, k := range c.Closed.Keys {
 		// A bug is also absent if the release lacks the mechanism that has the bug.
 		value, _ := v.Cell(release, k.Key)
-		if value == k.Was || value != k.Value && (value != model.NotThere || len(c.Closed.Keys) > 1) {
+		if value == k.Was || value != k.Value && (value != model.NotApplicable || len(c.Closed.Keys) > 1) {
 			return false
 		}
 	}

@@ -46,7 +46,7 @@ func pits(holes int, out func(i int) bool, ropes bool) *model.Model[uint8] {
 		switch {
 		case *s == 0 || !out(int(*s-1)/2):
 		case ropes:
-			steps.Stopped(model.Only(0))
+			steps.Stopped(model.SingleBudget(0))
 		default:
 			*steps.Step() = 0
 		}

@@ -62,7 +62,10 @@ func (e *Encoder) value(out []byte, v reflect.Value, tag string) (_ []byte, err 
 	return out, nil
 }
 
-// newValue goes by, in this order, what a type says itself (model.Namer), the String of a
+// namer is a part of a state that defines its own JSON form. model.Names describes the method.
+type namer interface{ Named() any }
+
+// newValue goes by, in this order, what a type says itself (namer), the String of a
 // number, and its kind. Elements of an array whose field has the tag `name:"b%d"` are
 // those of a map by such names, counted from 1, as far as they are lanes; a field with
 // `name:"-"` is left out.
@@ -77,7 +80,7 @@ func (e *Encoder) newValue(out []byte, v reflect.Value, tag string) ([]byte, err
 	}
 	if v.CanInterface() {
 		switch known := v.Interface().(type) {
-		case model.Namer:
+		case namer:
 			return e.named(out, known.Named())
 		case fmt.Stringer:
 			if v.Kind() != reflect.Struct && v.Kind() != reflect.Array { // whose parts say more

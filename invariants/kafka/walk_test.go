@@ -64,7 +64,7 @@ func duties(p *kafka.Protocol, set, rule string, args model.Args, s *State) (nam
 
 // served are the conditions that a step is of, without the words that keep them
 // to some states.
-func served(o *model.Obligations[State], before *State, a model.Action, after *State) (names []string) {
+func served(o *model.CompiledConditions[State], before *State, a model.Action, after *State) (names []string) {
 	of := o.Served(before, a, after)
 	for i := range o.Len() {
 		if of>>i&1 == 1 {
@@ -79,7 +79,7 @@ func served(o *model.Obligations[State], before *State, a model.Action, after *S
 type fairRun struct {
 	p     *kafka.Protocol
 	m     *model.Model[State]
-	ready map[string]*model.Obligations[State] // by set
+	ready map[string]*model.CompiledConditions[State] // by set
 }
 
 func newFairRun(t *testing.T, set map[string]string) fairRun {
@@ -92,7 +92,7 @@ func newFairRun(t *testing.T, set map[string]string) fairRun {
 	if err != nil {
 		t.Fatal(err)
 	}
-	run := fairRun{p, m, map[string]*model.Obligations[State]{}}
+	run := fairRun{p, m, map[string]*model.CompiledConditions[State]{}}
 	for _, f := range m.Fairness {
 		if run.ready[f.Name], err = m.Obligations(f.Conditions); err != nil {
 			t.Fatal(err)

@@ -35,16 +35,16 @@ type Line struct {
 	Look   bool // it tells how things are and not what happens: it is told as soon as they are so
 }
 
-// Sign is what a step shows in one stream: its next line.
-type Sign struct {
+// ExpectedLine is what a step shows in one stream: its next line.
+type ExpectedLine struct {
 	Stream int
 	Fact   Fact
 	Peek   bool // the line is left for a later step
 	Soon   bool // the step brings about only what a later line of the stream tells: nothing else need be tried before it
 }
 
-// Way is one way to see a step: all its signs. A step without a sign goes unseen.
-type Way []Sign
+// Observation is one way to see a step: all its signs. A step without a sign goes unseen.
+type Observation []ExpectedLine
 
 // Recording is what was seen of one run, in the terms of a model.
 type Recording[S comparable] struct {
@@ -58,13 +58,13 @@ type Recording[S comparable] struct {
 	// Partition names the part of the system that the lines describe. Legend maps
 	// the model's names to those in the recording.
 	Partition string
-	Legend    []Name
+	Legend    []LegendEntry
 
 	// Scale says which numbers of the recording those of the model stand for, where the
 	// recording has more; nil if each stands for itself. Names say of a course, by the lines
 	// that show its steps, what its records stand for.
 	Scale *Scale
-	Names func(shown [][]int) []Name
+	Names func(shown [][]int) []LegendEntry
 
 	// Beyond is since when what the lines tell that would come next in a stream may have
 	// happened, if things went on after the last lines; nil if they did not. A step from then
@@ -76,7 +76,7 @@ type Recording[S comparable] struct {
 
 	// Ways are the ways to see a step of the model; none says that it was not taken,
 	// whatever else is seen. An unseen way comes last.
-	Ways func(before *S, rule string, args model.Args, after *S, next func(stream int) *Line) []Way
+	Ways func(before *S, rule string, args model.Args, after *S, next func(stream int) *Line) []Observation
 
 	// Told says in words what a fact of a stream tells.
 	Told func(stream int, f Fact) string
@@ -94,8 +94,8 @@ type Scale struct {
 	Between, Idle int
 }
 
-// Name is what something in a course is called, and what that is in the recording.
-type Name struct{ Name, Is string }
+// LegendEntry is what something in a course is called, and what that is in the recording.
+type LegendEntry struct{ Name, Is string }
 
 // Options say of a recording what its folder does not.
 type Options struct {

@@ -101,7 +101,7 @@ func TestScenarioColumns(t *testing.T) {
 	for _, c := range catalog.Columns() {
 		values := map[string]bool{}
 		for _, v := range Variants.Names() {
-			if cell, ok := Variants.Cell(v, c.Name); ok && cell != model.NotThere {
+			if cell, ok := Variants.Cell(v, c.Name); ok && cell != model.NotApplicable {
 				values[cell] = true
 			}
 		}

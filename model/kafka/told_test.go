@@ -297,7 +297,7 @@ func TestTurnsSayWhatHappened(t *testing.T) {
 				shorter++
 			}
 		}
-		if kinds[model.Cut]+kinds[model.Loss] < shorter && x.before.Ghosts.Deleted == 0 {
+		if kinds[model.Truncation]+kinds[model.Loss] < shorter && x.before.Ghosts.Deleted == 0 {
 			t.Fatalf("%s: %v", x.story.Title, x.story.Turns)
 		}
 	})

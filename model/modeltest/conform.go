@@ -93,9 +93,9 @@ type conformity[S comparable] struct {
 	leaves  []leaf
 	owner   []int // by byte of a state, its leaf
 	motions map[place]*motion
-	duties  []*model.Obligations[S] // by set of fairness
-	over    string                  // what a step had no room for
-	doing   string                  // for the report of a panic
+	duties  []*model.CompiledConditions[S] // by set of fairness
+	over    string                         // what a step had no room for
+	doing   string                         // for the report of a panic
 }
 
 // walk goes through the first states, and ends with the first that is at fault.

@@ -101,7 +101,7 @@ func ExploreTo[S comparable](m *model.Model[S], symmetry bool, levels int) Count
 			m.Expand(&s, out)
 			c.fired(fired, at)
 			c.stopped(m.Budgets, out.Stopped)
-			c.held(out.Stops(), func(s model.Stop) string { return m.Rules[s.Action.Rule].Name })
+			c.held(out.Stops(), func(s model.BlockedStep) string { return m.Rules[s.Action.Rule].Name })
 		}
 		for _, s := range next {
 			at.New[m.Rules[seen[s].rule].Name]++
@@ -129,7 +129,7 @@ func (c *Counts) stopped(budgets []model.Budget, by func() (model.Budgets, []mod
 	alone, jointly := by()
 	for i := range budgets {
 		if alone.Has(i) {
-			c.Stopped[model.Only(i)]++
+			c.Stopped[model.SingleBudget(i)]++
 		}
 	}
 	for _, by := range jointly {
@@ -138,7 +138,7 @@ func (c *Counts) stopped(budgets []model.Budget, by func() (model.Budgets, []mod
 }
 
 // held counts a state in which rules were kept from steps.
-func (c *Counts) held(stops []model.Stop, rule func(model.Stop) string) {
+func (c *Counts) held(stops []model.BlockedStep, rule func(model.BlockedStep) string) {
 	rules := map[string]bool{}
 	for _, s := range stops {
 		rules[rule(s)] = true

@@ -80,11 +80,11 @@ func same[S comparable](of func(*S) bool, s, t *S) bool { return of == nil || of
 
 // stop is a step that budgets stopped, and the conditions that it is of.
 type stop struct {
-	model.Stop
+	model.BlockedStep
 	served uint64
 }
 
-func (c *conformity[S]) stops(o *model.Obligations[S], s *S) (list []stop) {
+func (c *conformity[S]) stops(o *model.CompiledConditions[S], s *S) (list []stop) {
 	out := model.NewSteps(func(model.Action, *S) {})
 	out.NoteStops(true)
 	from := *s

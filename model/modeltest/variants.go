@@ -55,7 +55,7 @@ func conformVariant[S comparable](t TB, template *model.Template[S], one model.V
 			t.Errorf("%s: variant %s sets the unknown constant %s", template.Name, one.Name, name)
 			continue
 		}
-		if value == model.NotThere {
+		if value == model.NotApplicable {
 			continue
 		}
 		if _, err := c.Parse(value); err != nil {

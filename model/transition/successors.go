@@ -256,7 +256,7 @@ func (g *Stepper) Narrow() { g.gatherer.Narrow(g.sys.Widest) }
 func (g *Stepper) NoteStops(wanted bool) { g.gatherer.NoteStops(wanted) }
 
 // Stops is [model.Gatherer.Stops].
-func (g *Stepper) Stops() []model.Stop { return g.gatherer.Stops() }
+func (g *Stepper) Stops() []model.BlockedStep { return g.gatherer.Stops() }
 
 // Stopped is [model.Gatherer.Stopped].
 func (g *Stepper) Stopped() (alone model.Budgets, jointly []model.Budgets) {

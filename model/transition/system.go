@@ -21,7 +21,7 @@ type (
 	Property    = model.Property[Raw]
 	Fairness    = model.Fairness[Raw]
 	Condition   = model.Condition[Raw]
-	Obligations = model.Obligations[Raw]
+	Obligations = model.CompiledConditions[Raw]
 )
 
 // definition has the fields of a model without its methods, some of which would
@@ -188,7 +188,7 @@ var untyped = reflect.Zero(reflect.TypeFor[model.Template[Raw]]().Field(0).Type)
 	Reset(*model.Gatherer[Raw])
 	Emit(out *Steps, a model.Action, after Ptr)
 	StepsOf(*model.Gatherer[Raw]) *Steps
-	Assess(m *model.Model[Raw], size uintptr, p *Property, f *Fairness, states []unsafe.Pointer, loop int) (*model.Assessment, error)
+	Assess(m *model.Model[Raw], size uintptr, p *Property, f *Fairness, states []unsafe.Pointer, loop int) (*model.LassoEvaluation, error)
 	Alike(m *model.Model[Raw], size uintptr, a, b Ptr) bool
 	DecidedAt(m *model.Model[Raw], size uintptr, p *Property, before Ptr, a model.Action, last Ptr) (bool, error)
 	Successor(m *model.Model[Raw], size uintptr, s Ptr, a model.Action) Ptr
@@ -391,7 +391,7 @@ func (sys *System) DecidedAt(p *Property, path Path) (decided bool, why error) {
 }
 
 // Assess is [model.Model.Assess].
-func (sys *System) Assess(p *Property, f *Fairness, lasso *Lasso) (*model.Assessment, error) {
+func (sys *System) Assess(p *Property, f *Fairness, lasso *Lasso) (*model.LassoEvaluation, error) {
 	if p.Kind == model.TemporalFormula {
 		return sys.assessFormula(p, lasso)
 	}

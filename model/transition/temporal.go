@@ -85,7 +85,7 @@ func (sys *System) ExactClosingStep(lasso *Lasso) (step Transition, found bool, 
 
 // assessFormula is Assess for a property of kind TemporalFormula. A lasso whose cycle
 // starts at its last state stutters there.
-func (sys *System) assessFormula(p *Property, lasso *Lasso) (*model.Assessment, error) {
+func (sys *System) assessFormula(p *Property, lasso *Lasso) (*model.LassoEvaluation, error) {
 	if lasso.Loop < 0 || lasso.Loop > len(lasso.Steps) {
 		return nil, fmt.Errorf("core: the cycle starts at state %d, but the trace has states 0 to %d", lasso.Loop, len(lasso.Steps))
 	}
@@ -93,7 +93,7 @@ func (sys *System) assessFormula(p *Property, lasso *Lasso) (*model.Assessment, 
 	if lasso.Loop < len(lasso.Steps) {
 		step, found, err := sys.ClosingStep(lasso)
 		if err != nil || !found {
-			return &model.Assessment{Why: "no step leads from the last state to the start of the cycle"}, err
+			return &model.LassoEvaluation{Why: "no step leads from the last state to the start of the cycle"}, err
 		}
 		after = step.After
 	}
@@ -101,7 +101,7 @@ func (sys *System) assessFormula(p *Property, lasso *Lasso) (*model.Assessment, 
 }
 
 // assessClosed assesses a lasso whose closing step leads to the given state.
-func (sys *System) assessClosed(property string, lasso *Lasso, after State) *model.Assessment {
+func (sys *System) assessClosed(property string, lasso *Lasso, after State) *model.LassoEvaluation {
 	states := []State{lasso.Start}
 	for _, step := range lasso.Steps {
 		states = append(states, step.After)
@@ -119,8 +119,8 @@ func (sys *System) assessClosed(property string, lasso *Lasso, after State) *mod
 	return out
 }
 
-func (t *Temporal) assess(property string, l *temporal.Lasso, states []State) *model.Assessment {
-	out := &model.Assessment{}
+func (t *Temporal) assess(property string, l *temporal.Lasso, states []State) *model.LassoEvaluation {
+	out := &model.LassoEvaluation{}
 	for _, c := range t.Fairness {
 		e := evidence(c, l)
 		if out.Evidence = append(out.Evidence, e); !e.Met && out.Why == "" {

@@ -60,7 +60,7 @@ func brief(conditions []string) []string {
 	out := slices.Clone(conditions)
 	before := ""
 	for i, text := range conditions {
-		if demand := model.DemandOf(text); demand == before {
+		if demand := model.ConditionPrefix(text); demand == before {
 			out[i] = strings.TrimPrefix(text, demand)
 		} else {
 			before = demand
@@ -127,7 +127,7 @@ func alike(texts []string) (out []*family) {
 	for _, text := range texts {
 		split := strings.Fields(text)
 		if len(out) == 0 || !out[len(out)-1].takes(split) {
-			rule := len(strings.Fields(model.DemandOf(text)))
+			rule := len(strings.Fields(model.ConditionPrefix(text)))
 			out = append(out, &family{rule: rule, words: split, place: -1})
 		}
 	}

@@ -183,7 +183,7 @@ func (t *Tally) stopped(alone model.Budgets, jointly []model.Budgets) {
 
 // held notes the rules of which budgets stopped a step in a state; their stops
 // come in the order of the rules.
-func (t *Tally) held(stops []model.Stop) {
+func (t *Tally) held(stops []model.BlockedStep) {
 	for i, stop := range stops {
 		if i == 0 || stops[i-1].Action.Rule != stop.Action.Rule {
 			t.Held[stop.Action.Rule]++

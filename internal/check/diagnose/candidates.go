@@ -329,7 +329,7 @@ func (m *catalog) isUndone(c model.Constant) bool {
 		return false
 	}
 	last, _ := m.variants.Cell(m.later[len(m.later)-1].Name, c.Name)
-	return last != c.Prevents.By && last != model.NotThere
+	return last != c.Prevents.By && last != model.NotApplicable
 }
 
 // versions returns the later protocol versions, or the later models with the same state type.
@@ -378,7 +378,7 @@ func Included(e *registry.Entry, set map[string]string) (tickets []string) {
 		has, lacks := false, false
 		for _, c := range constants {
 			value, _ := variants.Cell(v.Name, c.Name)
-			if c.NotThere || value == model.NotThere || !slices.Contains(references(c.Ref), v.Ref) || value != c.Prevents.By && len(c.Choices) <= 2 {
+			if c.NotThere || value == model.NotApplicable || !slices.Contains(references(c.Ref), v.Ref) || value != c.Prevents.By && len(c.Choices) <= 2 {
 				continue
 			}
 			if values[c.Name] == value || Superseded(variants, c, value, values[c.Name]) {

@@ -71,7 +71,7 @@ func listable(params []model.Param) bool {
 }
 
 // refusals are the instances of a rule that are worth listing.
-func (s *Session) refusals(rule int, now transition.Ptr, can map[model.Action]bool, stops []model.Stop, lanes []model.Lane) (list []refused) {
+func (s *Session) refusals(rule int, now transition.Ptr, can map[model.Action]bool, stops []model.BlockedStep, lanes []model.Lane) (list []refused) {
 	groups, order := map[string][]refused{}, []string{}
 	able := map[string]bool{}
 	for _, a := range actions(rule, s.m.Rules[rule].Params) {
@@ -133,7 +133,7 @@ func (s *Session) participant(a model.Action, lanes []model.Lane) string {
 
 // refusal is why an action is not enabled: what its model says, or else the budgets that
 // stand in its way.
-func (s *Session) refusal(a model.Action, now transition.Ptr, stops []model.Stop) refused {
+func (s *Session) refusal(a model.Action, now transition.Ptr, stops []model.BlockedStep) refused {
 	one := refused{action: a}
 	if s.whyNot != nil {
 		one.Refusal = s.whyNot(now, a)
@@ -149,7 +149,7 @@ func (s *Session) refusal(a model.Action, now transition.Ptr, stops []model.Stop
 // spent are the fewest budgets of which one more each makes an action possible, by what
 // its rule says. A rule may say that it would take some step, and not which; so it is
 // tried.
-func (s *Session) spent(a model.Action, now transition.Ptr, stops []model.Stop) (least model.Budgets) {
+func (s *Session) spent(a model.Action, now transition.Ptr, stops []model.BlockedStep) (least model.Budgets) {
 	for _, stop := range stops {
 		mine := stop.Action == a || stop.Any && stop.Action.Rule == a.Rule
 		if !mine || least != 0 && bits.OnesCount32(uint32(stop.By)) >= bits.OnesCount32(uint32(least)) {

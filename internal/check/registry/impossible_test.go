@@ -34,7 +34,7 @@ var jugs = model.Template[jug]{
 					Expand: func(s *jug, out *model.Steps[jug]) {
 						for n := uint8(1); s.Litres+n <= 3; n++ {
 							if int(s.Filled+n) > v["well"] {
-								out.Stopped(model.Only(0))
+								out.Stopped(model.SingleBudget(0))
 								return
 							}
 							after := out.Step(n)

@@ -54,6 +54,6 @@ func reviseVerdict(out *report.Outcome) {
 		verdicts = append(verdicts, p.Verdict)
 	}
 	if slices.Contains(verdicts, model.Vacuous) {
-		out.Verdict = model.Overall(verdicts, out.Exhaustive)
+		out.Verdict = model.OverallVerdict(verdicts, out.Exhaustive)
 	}
 }

@@ -86,8 +86,7 @@ func (v *Vocabulary) Property(name string) (Property, bool) {
 			return p, true
 		}
 	}
-	if name == model.DeadlockName {
-		p := model.NoDeadlock[transition.Raw]()
+	if p, ok := new(model.Model[transition.Raw]).Property(name); ok { // Every model has the deadlock property.
 		return Property{Name: p.Name, Kind: p.Kind.String(), Doc: p.Doc, OnRequest: p.OnRequest}, true
 	}
 	return Property{}, false

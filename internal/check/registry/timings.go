@@ -250,7 +250,7 @@ func checkedBy(sys *transition.System, names []string) (properties []*transition
 func liftedBounds(sys *transition.System) (bounds model.Budgets) {
 	for i, b := range sys.Budgets {
 		if env := sys.Profile().Environment; env != nil && env.Lifted[b.Constant] != "" {
-			bounds |= model.Only(i)
+			bounds |= model.SingleBudget(i)
 		}
 	}
 	return bounds
@@ -282,7 +282,7 @@ func (s *timingSearch) describe(out *report.Outcome) {
 		out.Timing.Events = append(out.Timing.Events, report.TimingEvent{Action: e.String(), Required: e.Required, Taken: s.Taken[i]})
 	}
 	for i, b := range s.sys.Budgets {
-		if s.Blocked&model.Only(i) != 0 {
+		if s.Blocked&model.SingleBudget(i) != 0 {
 			out.Omitted = append(out.Omitted, judge.Omission{Kind: judge.SmallBounds,
 				Text: fmt.Sprintf("some runs reach %s=%d", b.Constant, b.Limit), Accept: "Raise " + b.Constant + ", or use fewer faults."})
 		}

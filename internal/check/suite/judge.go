@@ -93,6 +93,6 @@ func withVerdict(out *report.Outcome, i int, verdict model.Verdict) *report.Outc
 	for _, p := range changed.Properties {
 		verdicts = append(verdicts, p.Verdict)
 	}
-	changed.Verdict = model.Overall(verdicts, changed.Exhaustive)
+	changed.Verdict = model.OverallVerdict(verdicts, changed.Exhaustive)
 	return changed
 }

@@ -206,7 +206,7 @@ func (m *matcher) repeats(a model.Action, e Event) bool {
 }
 
 // mayAllow reports whether the schedule may allow a step that a bound has blocked.
-func (m *matcher) mayAllow(used int, stop model.Stop) bool {
+func (m *matcher) mayAllow(used int, stop model.BlockedStep) bool {
 	switch {
 	case !m.isEvent[stop.Action.Rule]:
 		return true

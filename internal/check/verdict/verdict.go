@@ -60,7 +60,7 @@ func Of(q Question, ledger Ledger) *report.Outcome {
 		return qualifiesPass && (out.HasTrace(m.Property) || isSuperseded(m.Property))
 	})
 	if !slices.Equal(verdictsOf(out), verdictsOf(last)) {
-		out.Verdict = model.Overall(verdictsOf(out), out.Exhaustive || out.Cited)
+		out.Verdict = model.OverallVerdict(verdictsOf(out), out.Exhaustive || out.Cited)
 	}
 	return out
 }
@@ -159,7 +159,7 @@ func Join(parts []*report.Outcome, order []string) *report.Outcome {
 		}
 	}
 	slices.SortStableFunc(out.Properties, func(a, b report.Property) int { return slices.Index(order, a.Name) - slices.Index(order, b.Name) })
-	out.Verdict = model.Overall(verdictsOf(out), out.Exhaustive)
+	out.Verdict = model.OverallVerdict(verdictsOf(out), out.Exhaustive)
 	return out
 }
 

@@ -34,7 +34,7 @@ var cubes = model.Template[cube]{
 				if n < side {
 					out.Step(uint8(i)).Side[i]++
 				} else {
-					out.Stopped(model.Only(0))
+					out.Stopped(model.SingleBudget(0))
 				}
 			}
 		}

@@ -30,7 +30,7 @@ var template = model.Template[tank]{
 		rule := func(name string, i int, count func(*tank) *uint8, limit int) model.Rule[tank] {
 			return model.Rule[tank]{Name: name, Doc: name + ".", Absent: limit == 0, Expand: func(s *tank, out *model.Steps[tank]) {
 				if int(*count(s)) >= limit {
-					out.Stopped(model.Only(i))
+					out.Stopped(model.SingleBudget(i))
 					return
 				}
 				*count(out.Step())++

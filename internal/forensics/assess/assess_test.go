@@ -45,7 +45,7 @@ var template = model.Template[boiler]{
 		rule := func(name string, i int, count func(*boiler) *uint8, limit int) model.Rule[boiler] {
 			return model.Rule[boiler]{Name: name, Doc: name + ".", Expand: func(s *boiler, out *model.Steps[boiler]) {
 				if int(*count(s)) >= limit {
-					out.Stopped(model.Only(i))
+					out.Stopped(model.SingleBudget(i))
 					return
 				}
 				*count(out.Step())++

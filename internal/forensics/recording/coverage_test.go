@@ -72,7 +72,7 @@ func TestSettingsAndBrokerIDs(t *testing.T) {
 	if r.Set["unclean_elections"] != "1" || r.Set["min_insync_replicas"] != "2" {
 		t.Errorf("constants: %v", r.Set)
 	}
-	if r.Partition != "t-0" || !slices.Equal(r.Legend, []evidence.Name{{Name: "b1", Is: "broker 103"}, {Name: "b2", Is: "broker 101"}}) {
+	if r.Partition != "t-0" || !slices.Equal(r.Legend, []evidence.LegendEntry{{Name: "b1", Is: "broker 103"}, {Name: "b2", Is: "broker 101"}}) {
 		t.Errorf("partition %q, legend %v", r.Partition, r.Legend)
 	}
 	l := r.Lines[0]

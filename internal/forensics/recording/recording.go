@@ -113,7 +113,7 @@ func (d *folder) readLogs(in *inventory) error {
 func (d *folder) recording() (*evidence.Recording[kafka.State], error) {
 	r := &evidence.Recording[kafka.State]{Streams: d.streams.names(), Start: start, Partition: d.meta.name()}
 	for b, id := range d.meta.brokers {
-		r.Legend = append(r.Legend, evidence.Name{Name: fmt.Sprintf("b%d", b+1), Is: fmt.Sprintf("broker %d", id)})
+		r.Legend = append(r.Legend, evidence.LegendEntry{Name: fmt.Sprintf("b%d", b+1), Is: fmt.Sprintf("broker %d", id)})
 	}
 	if err := errors.Join(d.release(r), d.choose()); err != nil {
 		return nil, err
@@ -142,7 +142,7 @@ func (d *folder) recording() (*evidence.Recording[kafka.State], error) {
 		d.withoutRecords(r)
 	}
 	r.Ways, r.Stale = v.ways, v.stale
-	r.Told, r.Names = d.told, func(shown [][]int) []evidence.Name { return d.names(r, shown) }
+	r.Told, r.Names = d.told, func(shown [][]int) []evidence.LegendEntry { return d.names(r, shown) }
 	return r, nil
 }
 

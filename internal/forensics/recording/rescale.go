@@ -132,14 +132,14 @@ func (p *position) move(s scale, kind int, raw, f *evidence.Fact) (news bool) {
 }
 
 // names say of the records of a course, by the lines that show its steps, what they stand for.
-func (d *folder) names(r *evidence.Recording[kafka.State], shown [][]int) (list []evidence.Name) {
+func (d *folder) names(r *evidence.Recording[kafka.State], shown [][]int) (list []evidence.LegendEntry) {
 	for _, lines := range shown {
 		for _, i := range lines {
 			l := &r.Lines[i]
 			if l.Stream == controller || d.kind(l.Stream) != appends {
 				continue
 			}
-			list = append(list, evidence.Name{Name: kafka.Value(len(list) + 1).String(),
+			list = append(list, evidence.LegendEntry{Name: kafka.Value(len(list) + 1).String(),
 				Is: fmt.Sprintf("%s, %s:%d", d.words(l.Fact[0]), l.File, l.Number)})
 		}
 	}

@@ -331,7 +331,7 @@ func (f *finder) keep(n *node, first int64) {
 }
 
 // follow tells the lines of a way, if they are there.
-func (f *finder) follow(n *node, way evidence.Way) (first int64, fits bool) {
+func (f *finder) follow(n *node, way evidence.Observation) (first int64, fits bool) {
 	first = never
 	for _, sign := range way {
 		if sign.Soon {

@@ -38,23 +38,23 @@ func mail() *model.Model[post] {
 }
 
 // signs are what a step shows: counts, and what is received that was not received before.
-func signs(before *post, rule string, after *post) []evidence.Way {
+func signs(before *post, rule string, after *post) []evidence.Observation {
 	switch {
 	case rule == "Count":
-		return []evidence.Way{{{Stream: counts, Fact: evidence.Fact{int32(after.Sent)}}}}
+		return []evidence.Observation{{{Stream: counts, Fact: evidence.Fact{int32(after.Sent)}}}}
 	case rule == "Receive" && before.Got != after.Got:
-		return []evidence.Way{{{Stream: receives, Fact: evidence.Fact{int32(after.Got)}}}}
+		return []evidence.Observation{{{Stream: receives, Fact: evidence.Fact{int32(after.Got)}}}}
 	case rule == "Receive":
-		return []evidence.Way{{{Stream: receives, Fact: evidence.Fact{int32(after.Got)}}}, nil}
+		return []evidence.Observation{{{Stream: receives, Fact: evidence.Fact{int32(after.Got)}}}, nil}
 	}
-	return []evidence.Way{nil}
+	return []evidence.Observation{nil}
 }
 
 func recordingOf(lines []evidence.Line) *evidence.Recording[post] {
 	return &evidence.Recording[post]{
 		Streams: []string{"counts", "receives"}, Lines: lines,
 		Start: func(*model.Model[post]) (post, error) { return post{}, nil },
-		Ways: func(before *post, rule string, _ model.Args, after *post, _ func(int) *evidence.Line) []evidence.Way {
+		Ways: func(before *post, rule string, _ model.Args, after *post, _ func(int) *evidence.Line) []evidence.Observation {
 			return signs(before, rule, after)
 		},
 		Stale: func(s *post, l *evidence.Line) bool { return l.Stream == receives && l.Fact[0] == int32(s.Got) },
@@ -137,8 +137,8 @@ func holds(t *rapid.T, m *model.Model[post], r *evidence.Recording[post], out *t
 		if !enabled || after != step.After {
 			t.Fatalf("step %d is none of the model", i)
 		}
-		shows := slices.ContainsFunc(signs(&s, m.Rules[step.Action.Rule].Name, &after), func(w evidence.Way) bool {
-			return slices.EqualFunc(w, out.Lines[i], func(sign evidence.Sign, l int) bool {
+		shows := slices.ContainsFunc(signs(&s, m.Rules[step.Action.Rule].Name, &after), func(w evidence.Observation) bool {
+			return slices.EqualFunc(w, out.Lines[i], func(sign evidence.ExpectedLine, l int) bool {
 				return r.Lines[l].Stream == sign.Stream && r.Lines[l].Fact == sign.Fact
 			}) || r.Beyond != nil && len(out.Lines[i]) == 0
 		})
@@ -248,11 +248,11 @@ func TestLook(t *testing.T) {
 	r.Streams = append(r.Streams, "looks")
 	r.Stale = func(s *post, l *evidence.Line) bool { return l.Stream == looks && l.Fact[0] == int32(s.Lost) }
 	ways := r.Ways
-	r.Ways = func(before *post, rule string, a model.Args, after *post, next func(int) *evidence.Line) []evidence.Way {
+	r.Ways = func(before *post, rule string, a model.Args, after *post, next func(int) *evidence.Line) []evidence.Observation {
 		if l := next(looks); rule == "Lose" && (l == nil || l.Fact[0] < int32(after.Lost)) {
 			return nil
 		} else if rule == "Lose" {
-			return []evidence.Way{{{Stream: looks, Soon: true}}}
+			return []evidence.Observation{{{Stream: looks, Soon: true}}}
 		}
 		return ways(before, rule, a, after, next)
 	}

@@ -75,9 +75,9 @@ func verifyTraces(t *testing.T, r *Result) {
 				if cited == nil {
 					continue
 				}
-				log := step.After.Brokers[slices.IndexFunc(w.Legend, func(n evidence.Name) bool { return n.Is == "broker "+cited[1] })].Log
+				log := step.After.Brokers[slices.IndexFunc(w.Legend, func(n evidence.LegendEntry) bool { return n.Is == "broker "+cited[1] })].Log
 				end, _ := strconv.ParseInt(cited[2], 10, 64)
-				if log.End > 0 && !slices.ContainsFunc(w.Legend, func(n evidence.Name) bool {
+				if log.End > 0 && !slices.ContainsFunc(w.Legend, func(n evidence.LegendEntry) bool {
 					return n.Name == log.Records[log.End-1].Value().String() && strings.HasSuffix(n.Is, fmt.Sprint(" ", end-1))
 				}) {
 					t.Errorf("step %d cites %q, but the log is %v with legend %v", i+1, line.Text, log, w.Legend)

@@ -64,10 +64,10 @@ type Window struct {
 	Evidence              []dataloss.Evidence
 	FirstEpoch, LastEpoch int // leader epochs, as logged
 
-	Constants map[string]string     // nil without a trace
-	Legend    []evidence.Name       // the real brokers, epochs and offsets
-	Lines     [][]dataloss.Evidence // the log lines that match each step
-	Loses     bool                  // some state of the trace violates LossInvariant
+	Constants map[string]string      // nil without a trace
+	Legend    []evidence.LegendEntry // the real brokers, epochs and offsets
+	Lines     [][]dataloss.Evidence  // the log lines that match each step
+	Loses     bool                   // some state of the trace violates LossInvariant
 
 	actions    []model.Action
 	hasFinding bool

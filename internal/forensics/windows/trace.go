@@ -83,7 +83,7 @@ func (c *Checker) inAssignmentOrder(s *search, actions []model.Action) (plain []
 type legend struct {
 	search  *search
 	epochs  [kafka.MaxLeaderEpoch + 1][]int32
-	records []evidence.Name
+	records []evidence.LegendEntry
 }
 
 func (l *legend) epoch(inModel kafka.Epoch, logged int32) {
@@ -93,17 +93,17 @@ func (l *legend) epoch(inModel kafka.Epoch, logged int32) {
 // record names the last record of a log.
 func (l *legend) record(log *kafka.Log) {
 	offsets := l.search.offsets
-	l.records = append(l.records, evidence.Name{Name: log.Records[log.End-1].Value().String(),
+	l.records = append(l.records, evidence.LegendEntry{Name: log.Records[log.End-1].Value().String(),
 		Is: span("offset", offsets[log.End-1], offsets[log.End]-1)})
 }
 
-func (l *legend) entries() (list []evidence.Name) {
+func (l *legend) entries() (list []evidence.LegendEntry) {
 	for b, id := range l.search.scenario.brokers {
-		list = append(list, evidence.Name{Name: kafka.NodeOf(b).String(), Is: fmt.Sprintf("broker %d", id)})
+		list = append(list, evidence.LegendEntry{Name: kafka.NodeOf(b).String(), Is: fmt.Sprintf("broker %d", id)})
 	}
 	for e, logged := range l.epochs {
 		if len(logged) > 0 {
-			list = append(list, evidence.Name{Name: fmt.Sprintf("epoch %d", e), Is: span("leader epoch", logged[0], slices.Max(logged))})
+			list = append(list, evidence.LegendEntry{Name: fmt.Sprintf("epoch %d", e), Is: span("leader epoch", logged[0], slices.Max(logged))})
 		}
 	}
 	return append(list, l.records...)

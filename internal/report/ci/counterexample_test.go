@@ -17,7 +17,7 @@ func longTrace(steps, title int) *traces.File {
 	for i := range steps {
 		f.Steps = append(f.Steps, traces.Event{Title: fmt.Sprintf("action %d. %s", i+1, strings.Repeat("100% ", title/5))})
 	}
-	f.Steps[1].Turns = []model.Turn{{Kind: model.Cut, Words: "the second step", Cause: " is wrong"}}
+	f.Steps[1].Turns = []model.Turn{{Kind: model.Truncation, Words: "the second step", Cause: " is wrong"}}
 	return f
 }
 

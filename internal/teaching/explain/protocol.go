@@ -97,7 +97,7 @@ func differences(e *registry.Entry, family model.Family, release string) (senten
 		return nil
 	}
 	for _, c := range constants(e) {
-		if value, ok := family.Also[i].Set[c.Name]; ok && value != model.NotThere {
+		if value, ok := family.Also[i].Set[c.Name]; ok && value != model.NotApplicable {
 			sentences = append(sentences, e.Words().Behavior(c.Name, value))
 		}
 	}

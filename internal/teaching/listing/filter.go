@@ -88,7 +88,7 @@ func (e *NoImpact) Error() string {
 
 // variant is the variant that a filter names, of the models that have any.
 type variant struct {
-	model.Meant
+	model.ResolvedVariant
 	of *model.Variants
 }
 

@@ -76,7 +76,7 @@ func (t table) row(one model.Variant) variantRow {
 		return row
 	}
 	for _, c := range t.Changes(one.Name, t.constants) {
-		if c.Now != model.NotThere { // that it has no meaning any more is what another change brings
+		if c.Now != model.NotApplicable { // that it has no meaning any more is what another change brings
 			row.Changes[c.Name] = c.Now
 		}
 	}
@@ -134,7 +134,7 @@ func (t table) showBasedOn(p *Page, name, base string, changes map[string]string
 // showBehaviors describes each setting that applies, one per row.
 func (t table) showBehaviors(p *Page, settings map[string]string) {
 	for _, c := range t.constants {
-		if value, ok := settings[c.Name]; ok && value != model.NotThere {
+		if value, ok := settings[c.Name]; ok && value != model.NotApplicable {
 			p.row("", "- "+t.words.Behavior(c.Name, value))
 		}
 	}
@@ -200,7 +200,7 @@ func listColumns(models registry.Models, f *Filter, wanted func(model.Constant) 
 	for _, t := range all {
 		under, known := of(named, t.Variants)
 		t.constants = slices.DeleteFunc(slices.Clone(t.constants), func(c model.Constant) bool {
-			acts := f.Variant == "" || known && !slices.Contains([]string{model.NotThere, "off", ""}, under.cell(c.Name))
+			acts := f.Variant == "" || known && !slices.Contains([]string{model.NotApplicable, "off", ""}, under.cell(c.Name))
 			return !wanted(c) || !acts || !f.keeps([]string{c.Ref}, c.Name, c.Range(), c.Doc)
 		})
 		these := t.axes()

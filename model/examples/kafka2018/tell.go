@@ -142,7 +142,7 @@ func (p *partition) tellFetch(args model.Args, before, after *State) model.Story
 		model.Arrow{From: f.String(), To: l.String(), Text: fmt.Sprintf("fetch at %d", o)},
 		model.Arrow{From: l.String(), To: f.String(), Text: fmt.Sprintf("%v, HW %d", r.Log.At(o), before.Replicas[l].HighWatermark)})
 	if leader := &before.Replicas[l]; p.compareLast && r.Epoch < leader.Epoch {
-		story.Turns = []model.Turn{{Kind: model.Belief, Words: fmt.Sprintf("%v serves %v's fetch in epoch %v", l, f, leader.Epoch),
+		story.Turns = []model.Turn{{Kind: model.StaleBelief, Words: fmt.Sprintf("%v serves %v's fetch in epoch %v", l, f, leader.Epoch),
 			Cause: fmt.Sprintf(". But %v is still in epoch %v, so it can later apply an outdated LeaderAndIsr request", f, r.Epoch)}}
 	}
 	return story

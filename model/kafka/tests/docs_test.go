@@ -186,7 +186,7 @@ func releaseRows(releases []model.Variant) (out string) {
 // TestReleaseBehaviorsHavePhrases checks that mc can describe every value that a release or the history uses.
 func TestReleaseBehaviorsHavePhrases(t *testing.T) {
 	check := func(name, value string) {
-		if value != model.NotThere && wording.Stored("kafka").Does(name, value) == "" {
+		if value != model.NotApplicable && wording.Stored("kafka").Does(name, value) == "" {
 			t.Errorf("the catalog has no Behavior phrase for %s=%s", name, value)
 		}
 	}

@@ -58,7 +58,7 @@ func (r Record) Overall(properties []model.Verdict) model.Verdict {
 	if len(properties) == 0 && r.Restriction != "" {
 		return model.Inconclusive
 	}
-	return model.Overall(properties, r.Exhaustive())
+	return model.OverallVerdict(properties, r.Exhaustive())
 }
 
 // Verdict returns the verdict on p, and the reason if the verdict needs one.

@@ -29,7 +29,7 @@ func New(vocab *wording.Vocabulary, property string, steps int, turns func(step 
 	d := vocab.Diagram
 	truncation := conflicting(last) || strings.Contains(property, d.Truncation.Label)
 	for i := range steps {
-		truncation = truncation || slices.ContainsFunc(turns(i), func(t model.Turn) bool { return t.Kind == model.Cut })
+		truncation = truncation || slices.ContainsFunc(turns(i), func(t model.Turn) bool { return t.Kind == model.Truncation })
 	}
 	return Notes{diagram: d, truncation: truncation}
 }

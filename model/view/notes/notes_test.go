@@ -49,10 +49,10 @@ func TestNotes(t *testing.T) {
 		{plain.Membership(after, "b10"), "in ISR"},
 		{effects.Clauses(plain.Moves(before, after)), "b1 leaves the ISR"},
 		{effects.Clauses(plain.Moves(after, after)), ""},
-		{notesFor(described, "", model.Cut, before).Replica(before, "b1"), "in ISR; epoch cache 0:0"},
+		{notesFor(described, "", model.Truncation, before).Replica(before, "b1"), "in ISR; epoch cache 0:0"},
 		{notesFor(described, "The epoch cache is sorted.", model.Loss, before).Replica(before, "b1"), "in ISR; epoch cache 0:0"},
 		{notesFor(described, "", model.Loss, lanesView(logOf("b1", 0), logOf("b2", 1))).Replica(before, "b1"), "in ISR; epoch cache 0:0"},
-		{notesFor(wording.None, "", model.Cut, before).Replica(after, "b1"), ""},
+		{notesFor(wording.None, "", model.Truncation, before).Replica(after, "b1"), ""},
 	} {
 		if got := strings.Join(c.got, "; "); got != c.want {
 			t.Errorf("got %q, want %q", got, c.want)

@@ -135,7 +135,7 @@ func (t *trace) reported(i int) (all []decision) {
 		}
 		rank := defect
 		switch turn.Kind {
-		case model.Missed:
+		case model.MissedUpdate:
 			rank = ordinary
 		case model.Loss:
 			rank = fault

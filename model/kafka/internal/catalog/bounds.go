@@ -143,7 +143,7 @@ var Bounds = declare(model.OfBounds, []Entry{
 		Counter: func(c *protocol.EventCounts) *uint8 { return &c.LagTimeouts },
 		Default: "1",
 		// Before KAFKA-7152, unlimited timeouts give infinitely many states.
-		Compared: model.Compared{If: strconv.Itoa(Unbounded), Use: "2"},
+		Compared: model.ComparisonOverride{If: strconv.Itoa(Unbounded), Use: "2"},
 		Noun:     wording.Noun{"follower lag timeout", "follower lag timeouts"},
 		Without:  "lagging followers",
 		Implied:  func(p *config) bool { return p.Bounds().LagTimeouts.Limit == Unbounded },

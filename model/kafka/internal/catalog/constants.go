@@ -122,7 +122,7 @@ func (e *Entry) cell(row int, effective map[string]string) (value string, absent
 	if _, ok := e.applies(effective); ok {
 		for d := range len(e.cells) {
 			for _, r := range [2]int{row + d, row - d} {
-				if r >= 0 && r < len(e.cells) && e.cells[r] != model.NotThere {
+				if r >= 0 && r < len(e.cells) && e.cells[r] != model.NotApplicable {
 					return e.cells[r], false
 				}
 			}

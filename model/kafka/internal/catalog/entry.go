@@ -20,7 +20,7 @@ type Entry struct {
 	Ref, Doc string
 	Spelled  map[string]string
 	Needs    []string
-	Compared model.Compared
+	Compared model.ComparisonOverride
 
 	Field  field              // the constant's type and its place in a Protocol
 	Values map[string]Phrases // by value
@@ -45,7 +45,7 @@ type Entry struct {
 
 	// declare derives these fields.
 	constant model.Constant
-	cells    []string // the default of a switch in each generation, or model.NotThere
+	cells    []string // the default of a switch in each generation, or model.NotApplicable
 }
 
 // Phrases describes one value of a constant. A value that mc can name as a fix needs Fix.
@@ -134,7 +134,7 @@ func declare(role model.Role, entries []Entry) []Entry {
 			e.constant.Default = e.Default
 			continue
 		}
-		e.cells = strings.Fields(strings.ReplaceAll(e.Default, "--", model.NotThere))
+		e.cells = strings.Fields(strings.ReplaceAll(e.Default, "--", model.NotApplicable))
 		for len(e.cells) < len(Generations) {
 			e.cells = append(e.cells, e.cells[len(e.cells)-1])
 		}
@@ -146,7 +146,7 @@ func declare(role model.Role, entries []Entry) []Entry {
 // because that depends on the version.
 func (e *Entry) Constant() model.Constant { return e.constant }
 
-// Defaults returns the default of a switch in each of Generations, or model.NotThere.
+// Defaults returns the default of a switch in each of Generations, or model.NotApplicable.
 func (e *Entry) Defaults() []string { return e.cells }
 
 // Bound returns the limit that an entry of Bounds sets in p.
@@ -176,7 +176,7 @@ func Named(name string) *Entry {
 // Column is a switch with its default in every protocol version.
 type Column struct {
 	model.Constant
-	Cells []string // one for each protocol version; model.NotThere where the switch does not apply
+	Cells []string // one for each protocol version; model.NotApplicable where the switch does not apply
 }
 
 // Columns returns the table of the switches' defaults, from which the manual's tables are generated.

@@ -97,7 +97,7 @@ func TestReleaseFacts(t *testing.T) {
 func TestHistoryIsWellFormed(t *testing.T) {
 	for _, e := range Switches {
 		c := e.constant
-		varies := slices.ContainsFunc(e.cells, func(cell string) bool { return cell != model.NotThere && cell != e.cells[len(e.cells)-1] })
+		varies := slices.ContainsFunc(e.cells, func(cell string) bool { return cell != model.NotApplicable && cell != e.cells[len(e.cells)-1] })
 		if c.Role == model.OfVariant && (varies || strings.Contains(c.Ref, "KAFKA-")) && e.History == nil {
 			t.Errorf("%s has no row in History", c.Name)
 		}
@@ -152,7 +152,7 @@ func TestEveryRelease(t *testing.T) {
 				if previous[c.Name] != got[c.Name] && got[c.Name] == c.Prevents.By {
 					fixed[c.Name] = previous[c.Name]
 				}
-				if cell, _ := Variants.Cell(r.name, c.Name); mode == r.controllers()[0] && cell != model.NotThere && cell != got[c.Name] {
+				if cell, _ := Variants.Cell(r.name, c.Name); mode == r.controllers()[0] && cell != model.NotApplicable && cell != got[c.Name] {
 					t.Errorf("%s lists %s=%s but has %s", r.name, c.Name, cell, got[c.Name])
 				}
 			}

@@ -141,7 +141,7 @@ func (s selection) selectors() []model.Constant {
 	return []model.Constant{version, controller}
 }
 
-// cells returns the default of each of Switches, or model.NotThere.
+// cells returns the default of each of Switches, or model.NotApplicable.
 func (s selection) cells() []string {
 	cells := make([]string, len(Switches))
 	effective := make(map[string]string, len(Switches))
@@ -149,7 +149,7 @@ func (s selection) cells() []string {
 		c := &Switches[i]
 		value, absent := s.defaultOf(c, effective, effective)
 		if effective[c.Name], cells[i] = value, value; absent {
-			cells[i] = model.NotThere
+			cells[i] = model.NotApplicable
 		}
 	}
 	return cells

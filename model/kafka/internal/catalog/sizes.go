@@ -59,7 +59,7 @@ var Sizes = declare(model.OfBounds, []Entry{
 		Field:   number(func(p *config) *protocol.LeaderEpoch { return &p.Bounds().MaxLeaderEpoch }, 0, protocol.MaxLeaderEpoch),
 		Default: "2",
 		// Versions use different numbers of epochs for the same events, so a comparison lifts this bound.
-		Compared: model.Compared{Use: strconv.Itoa(protocol.MaxLeaderEpoch)},
+		Compared: model.ComparisonOverride{Use: strconv.Itoa(protocol.MaxLeaderEpoch)},
 		Noun:     wording.Noun{"leader epoch increase", "leader epoch increases"},
 	},
 })

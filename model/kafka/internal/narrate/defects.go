@@ -14,7 +14,7 @@ import (
 // decisionKind describes one kind of decision by or about broker b. It returns "" if the step has none.
 type decisionKind func(rule string, before, after *protocol.State, b int) (action, objection string)
 
-// defects returns the wrong decisions of a step. Those of kind model.Missed are common and
+// defects returns the wrong decisions of a step. Those of kind model.MissedUpdate are common and
 // mostly harmless, so they explain only a violation that has no other cause.
 func (p *Narrator) defects(rule string, before, after *protocol.State) (turns []model.Turn) {
 	add := func(turnKind model.TurnKind, kinds ...decisionKind) {
@@ -26,8 +26,8 @@ func (p *Narrator) defects(rule string, before, after *protocol.State) (turns []
 			}
 		}
 	}
-	add(model.Belief, p.fetcherDefect, p.recoveryDefect, p.storageDefect, p.producerDefect, p.consumerDefect, p.controllerDefect)
-	add(model.Missed, p.missedUpdate, p.needlessWait, p.earlyCompletion, logStartAboveHW)
+	add(model.StaleBelief, p.fetcherDefect, p.recoveryDefect, p.storageDefect, p.producerDefect, p.consumerDefect, p.controllerDefect)
+	add(model.MissedUpdate, p.missedUpdate, p.needlessWait, p.earlyCompletion, logStartAboveHW)
 	return turns
 }
 

@@ -57,7 +57,7 @@ func (p *Narrator) lossEvent(rule string, before, after *protocol.State, b int) 
 	// A truncation after OFFSET_OUT_OF_RANGE can end at the high watermark by coincidence.
 	startsFollowing := strings.HasPrefix(rule, "Learn") && is.Role == protocol.Follower
 	toHW := is.Log.End == was.HW && (startsFollowing || was.Response.Kind == protocol.HWTruncationPending)
-	return model.Turn{Kind: model.Cut, Words: name(b) + " deletes " + records, ToWatermark: toHW}
+	return model.Turn{Kind: model.Truncation, Words: name(b) + " deletes " + records, ToWatermark: toHW}
 }
 
 // controllerEvent reports a new leader epoch, or a fencing that caused none.
@@ -129,11 +129,11 @@ func staleViewEvent(before, after *protocol.State, b int) model.Turn {
 	switch {
 	case is.Role != protocol.Leader:
 	case dropsExpansion(was, is):
-		return model.Turn{Kind: model.Belief, Words: fmt.Sprintf("%s stops tracking its request to add %s to the ISR", name(b), and(was.Change.Brokers))}
+		return model.Turn{Kind: model.StaleBelief, Words: fmt.Sprintf("%s stops tracking its request to add %s to the ISR", name(b), and(was.Change.Brokers))}
 	case was.Role == protocol.Leader && is.Epoch > was.Epoch+1:
-		return model.Turn{Kind: model.Missed, Words: fmt.Sprintf("%s becomes leader in epoch %d after missing epoch %d", name(b), is.Epoch, was.Epoch+1)}
+		return model.Turn{Kind: model.MissedUpdate, Words: fmt.Sprintf("%s becomes leader in epoch %d after missing epoch %d", name(b), is.Epoch, was.Epoch+1)}
 	case appends && !protocol.IsCurrentLeader(after, b):
-		return model.Turn{Kind: model.Missed, Words: fmt.Sprintf("%s appends record %s as the leader of epoch %d", name(b), after.Used.Values(), is.Epoch)}
+		return model.Turn{Kind: model.MissedUpdate, Words: fmt.Sprintf("%s appends record %s as the leader of epoch %d", name(b), after.Used.Values(), is.Epoch)}
 	}
 	return model.Turn{}
 }

@@ -157,12 +157,12 @@ func explainAll(t *testing.T, m *model.Model[kafka.State], p *kafka.Protocol, s 
 		}
 		for _, a := range instances(m, i) {
 			why := Why(p, s, r.Name, a.Args).Why
-			named := slices.ContainsFunc(g.Stops(), func(stop model.Stop) bool { return !stop.Any && stop.Action == a })
+			named := slices.ContainsFunc(g.Stops(), func(stop model.BlockedStep) bool { return !stop.Any && stop.Action == a })
 			whoever := a // a step that is stopped elects nobody yet
 			if n := len(r.Params); n > 0 && r.Params[n-1].Name == kafka.Elected {
 				whoever.Args[n-1] = uint8(kafka.Nobody)
 			}
-			stopped := named || slices.ContainsFunc(g.Stops(), func(stop model.Stop) bool {
+			stopped := named || slices.ContainsFunc(g.Stops(), func(stop model.BlockedStep) bool {
 				return stop.Any && stop.Action.Rule == a.Rule || !stop.Any && stop.Action == whoever
 			})
 			switch {
