@@ -8,8 +8,8 @@ import (
 	"mc/model/transition"
 )
 
-// Bench explores a model again and again, and reports states a second and bytes a
-// state.
+// Bench benchmarks the search of a model. Each iteration runs one whole search. Bench reports the
+// metrics states/s and bytes/state, and ignores the verdicts.
 func Bench[S comparable](b *testing.B, m *model.Model[S], given ...Option) {
 	b.Helper()
 	bench(b, transition.Of(m), optionsOf(given))

@@ -19,10 +19,16 @@ import (
 	"mc/traces/tell"
 )
 
-// Check explores a model, and makes a subtest of each property. The test passes if mc check would exit with code 0.
-// A gap, such as the waiver of a property that the test names, therefore fails the subtest unless [Expect]
-// accepts it, and so does a vacuous verdict. The test logs the actions that were never possible. It fails
-// if an action or a property modifies its input in one of its first 10,000 calls.
+// Check searches the states of a model, and runs one subtest for each property. The test passes if
+// mc check would exit with code 0. A subtest fails with the counterexample if its property is
+// violated.
+//
+// A subtest also fails if its verdict is vacuous, or if mc could check the property only in part.
+// For example, a property that the test names may stop applying in some states through
+// model.Property.Waived. To accept such a result, pass [Expect].
+//
+// The test logs the actions that were never enabled. It fails if an action or a property modifies
+// its input in one of its first 10,000 calls.
 func Check[S comparable](t *testing.T, m *model.Model[S], given ...Option) {
 	t.Helper()
 	check(t, withFieldNames(transition.Of(m)), optionsOf(given))

@@ -9,8 +9,9 @@ import (
 	"mc/model/transition"
 )
 
-// CheckTLA is [Check] for a TLA+ specification. It checks the invariants, properties and postconditions
-// of the configuration, checks for deadlock unless the configuration turns that off, and applies its SYMMETRY.
+// CheckTLA is [Check] for a TLA+ specification. It checks the invariants, properties and
+// postconditions of the configuration, checks for deadlock unless the configuration turns that off,
+// and applies its SYMMETRY.
 //
 // Like mc check, it stops at the first violation, and skips the subtests of the properties that are
 // then undecided. The search continues if the test uses [Expect], or passes KeepGoing to [With].

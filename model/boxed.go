@@ -5,10 +5,10 @@ import (
 	"unsafe"
 )
 
-// Layout is the type that a state has.
+// Layout returns the state type S, for code that inspects states by reflection.
 func (m *Model[S]) Layout() reflect.Type { return reflect.TypeFor[S]() }
 
-// Value is a state with its fields, for who goes through them.
+// Value returns *s as an addressable reflect.Value, for code that inspects the fields of a state.
 func (m *Model[S]) Value(s *S) reflect.Value {
 	return reflect.NewAt(m.Layout(), unsafe.Pointer(s)).Elem()
 }

@@ -10,26 +10,27 @@ import (
 	"strings"
 )
 
-// Constant is a parameter of a model: a bound, a switch, or a choice among
-// named values.
+// Constant declares a parameter of a model, whose value is fixed for one check. A constant is an
+// integer, an on/off setting, or a choice among named values. A [Template] lists its constants, and
+// specs set them.
 type Constant struct {
-	Name    string // snake_case, as specs write it
-	Doc     string // one sentence
-	Default string
-	Min     int      // integers: the inclusive range
-	Max     int      //
-	Switch  bool     // on or off
-	Choices []string // named values; nil for integers and switches
-	Ref     string
+	Name    string   // the name in specs, in snake_case
+	Doc     string   // one sentence that describes the constant
+	Default string   // the default value, as a spec would write it
+	Min     int      // the lowest value of an integer
+	Max     int      // the highest value of an integer
+	Switch  bool     // whether the constant is an on/off setting
+	Choices []string // the named values; nil for an integer or an on/off setting
+	Ref     string   // an optional reference to its source, such as a ticket
 
-	// Spelled are other spellings of choices: "-1" for "all".
+	// Spelled maps other spellings to entries of Choices, such as "-1" to "all".
 	Spelled map[string]string
 
-	// Role says whose the constant is where variants are compared.
+	// Role says whether the constant describes the workload, the protocol or a bound.
 	Role Role
 
-	// NotThere says that the other values give the constant no meaning: it has a
-	// default, and no value may be given to it.
+	// NotThere reports that the constant has no meaning with the current values of the other
+	// constants. It keeps its default, and a user may not set it.
 	NotThere bool
 
 	// Needs are the conditions, in the syntax of Unmet, under which the constant is meant to be used.
@@ -37,36 +38,46 @@ type Constant struct {
 	// and warns if it finds no difference.
 	Needs []string
 
-	// Prevents is what cannot happen with one of the values, if there is such a one.
+	// Prevents names the value that rules out some failure, if there is such a value.
 	Prevents Prevention
 
-	// Compared is the value that a comparison of variants uses in the place of
-	// one that its scenario sets.
+	// Compared replaces the spec's value of the constant when mc compares protocol versions.
 	Compared ComparisonOverride
 }
 
-// Prevention is what a value of a constant prevents.
+// Prevention says that one value of a [Constant] rules out some failure. mc uses it to suggest and
+// explain fixes.
 type Prevention struct {
-	By    string // the value
-	Words string // a sentence that says what cannot happen, and where it helps, why
+	By    string // the value that prevents the failure, such as "on"
+	Words string // a sentence that says what cannot happen, and optionally why
 }
 
-// Role says whose a constant is where the variants of a model are compared.
+// Role says what a [Constant] describes. When mc compares protocol versions, the role decides
+// whether the constant keeps its value or takes that of each version.
 type Role uint8
 
 const (
-	OfScenario Role = iota // of the question: it goes with the question from variant to variant
-	OfVariant              // of the variant: a comparison takes each variant's own
-	OfBounds               // of the question, and it limits what can happen: a size or a budget
+	// OfScenario marks a constant of the workload or environment. It keeps its value in every
+	// version of a comparison. This is the default role.
+	OfScenario Role = iota
+
+	// OfVariant marks a constant of the protocol. In a comparison, each version uses its own value.
+	OfVariant
+
+	// OfBounds marks a size or a fault bound, which limits what can happen. It keeps its value in
+	// every version of a comparison.
+	OfBounds
 )
 
-// ComparisonOverride replaces a value in comparisons. The zero value replaces none.
+// ComparisonOverride replaces the value that a spec gives to a [Constant], when mc compares
+// protocol versions. For example, it can replace "unbounded" with a small bound. The zero value
+// replaces nothing.
 type ComparisonOverride struct {
-	If  string // the value that is replaced; empty for any that is set
-	Use string
+	If  string // the value to replace; empty for any value that the spec sets
+	Use string // the value to use instead
 }
 
-// Range is the constant's domain in words.
+// Range describes the values that the constant accepts, as in "on or off", "a | b" or "1..5".
 func (c Constant) Range() string {
 	switch {
 	case c.Switch:
@@ -77,8 +88,9 @@ func (c Constant) Range() string {
 	return fmt.Sprintf("%d..%d", c.Min, c.Max)
 }
 
-// Parse turns the text of a value into a number: integers as they are,
-// switches 0 or 1, choices their index.
+// Parse converts the text of a value to the number that [Values] stores. An integer is itself, off
+// is 0, on is 1, and a named value is its index in Choices. An on/off setting also accepts true,
+// false, yes and no. Parse returns an error if the constant does not accept the value.
 func (c Constant) Parse(text string) (int, error) {
 	switch {
 	case c.Switch:
@@ -101,7 +113,8 @@ func (c Constant) Parse(text string) (int, error) {
 	return 0, fmt.Errorf("%s: must be %s, got %q", c.Name, c.Range(), text)
 }
 
-// Text is the inverse of Parse.
+// Text converts a number from [Values] to the text of the value. It is the inverse of
+// [Constant.Parse].
 func (c Constant) Text(v int) string {
 	switch {
 	case c.Switch:
@@ -112,14 +125,16 @@ func (c Constant) Text(v int) string {
 	return strconv.Itoa(v)
 }
 
-// Values are resolved constants, by name.
+// Values maps the name of each constant to its value, in the encoding of [Constant.Parse].
+// Template.New receives it.
 type Values map[string]int
 
-// On reports a switch.
+// On reports whether the named on/off constant is on.
 func (v Values) On(name string) bool { return v[name] != 0 }
 
-// Resolve gives every constant its value in set, or its default, and
-// complains of every unknown key and every bad value at once.
+// Resolve parses the value of each constant from set, which maps names to texts. A constant that
+// set omits gets its default. The error lists every unknown name and every invalid value.
+// [Template.Build] calls Resolve.
 func Resolve(constants []Constant, set map[string]string) (Values, error) {
 	var problems []error
 	values := make(Values, len(constants))
@@ -144,8 +159,8 @@ func Resolve(constants []Constant, set map[string]string) (Values, error) {
 	return values, errors.Join(problems...)
 }
 
-// Fixed makes a template's Constants of a list whose defaults depend on
-// nothing.
+// Fixed returns a function for Template.Constants that always returns list. Use it if no default
+// depends on another constant.
 func Fixed(list ...Constant) func(set map[string]string) ([]Constant, error) {
 	return func(map[string]string) ([]Constant, error) { return list, nil }
 }

@@ -9,7 +9,8 @@
 //
 // Pass the model to mctest.Check or explorer.Check. docs/writing-models.md is the tutorial.
 // Everything else in this package is optional. For example, a [Template] builds a Model
-// from constants, so that a spec file can configure it.
+// from constants, so that a spec can configure it. A spec is a YAML file that describes one
+// check, much like a TLC configuration.
 //
 // # States
 //

@@ -7,79 +7,96 @@ import (
 	"unsafe"
 )
 
-// Fairness is a set of conditions on runs that go on for ever, with a name:
-// "everybody returns, and everybody fetches". A run is fair if it meets all of
-// them. A step that repeats the state neither is taken nor enabled in their
-// sense, and a step that a budget stopped counts as enabled.
+// Fairness is a named fairness assumption for liveness properties, such as "every broker restarts,
+// and every follower fetches". An infinite trace is fair if it satisfies all of the conditions. mc
+// ignores unfair traces when it checks a liveness property.
+//
+// A step that leaves the state unchanged counts as neither enabled nor taken. A step that only a
+// bound blocks counts as enabled; see [Steps.Stopped].
 type Fairness[S comparable] struct {
-	Name       string
-	Doc        string
-	Conditions []Condition[S]
+	Name       string         // the name by which a check selects the assumption
+	Doc        string         // one sentence that states the assumption
+	Conditions []Condition[S] // the conditions, all of which a fair trace satisfies
 }
 
-// ConditionKind is what a condition asks of a run.
+// ConditionKind says what a fairness [Condition] requires of an infinite trace.
 type ConditionKind uint8
 
 const (
-	// WeakCondition: if such steps are enabled from some moment on, they are taken
-	// again and again.
+	// WeakCondition is weak fairness: if the condition's steps eventually stay enabled, they are
+	// taken infinitely often.
 	WeakCondition ConditionKind = iota
-	// StrongCondition: if such steps are enabled again and again, they are taken
-	// again and again.
+
+	// StrongCondition is strong fairness: if the condition's steps are enabled infinitely often,
+	// they are taken infinitely often.
 	StrongCondition
-	// InfinitelyOftenCondition: states of At are met again and again.
+
+	// InfinitelyOftenCondition requires the predicate Condition.At to be true infinitely often.
 	InfinitelyOftenCondition
-	// FinitelyOftenCondition: from some moment on, no such step is taken.
+
+	// FinitelyOftenCondition requires the condition's steps to be taken only finitely often.
 	FinitelyOftenCondition
 )
 
 var demands = [...]string{"weak fairness of ", "strong fairness of ", "infinitely often: ", "only finitely often: "}
 
-// Condition is one of a Fairness. Weak, Strong, InfinitelyOften and FinitelyOften
-// make one.
+// Condition is one requirement of a [Fairness] assumption, such as weak fairness of an action.
+// Create one with [Weak], [Strong], [InfinitelyOften] or [FinitelyOften].
 type Condition[S comparable] struct {
+	// Demand says what the condition requires.
 	Demand ConditionKind
-	// Steps are the rules it is about, or some of their instances: "Fetch",
-	// "Fetch b2", "Send * b2", in which the star is any argument. Several are
-	// one condition: any of them will do. None are all steps of the model.
+
+	// Steps names the actions to which the condition applies. An entry is a rule ("Fetch") or a
+	// rule with all of its arguments ("Fetch b2"). A star matches any argument ("Send * b2").
+	// Several entries form a disjunction, so a step of any of them counts. An empty list means
+	// every action of the model.
 	Steps []string
-	// When, if set, keeps it to such steps. Of a step that a budget stopped the
-	// state after is not known; the one before is given for both.
+
+	// When, if set, restricts the condition to the steps for which it returns true. A step that a
+	// bound blocks has no resulting state, so When then receives before as both states.
 	When func(before *S, a Action, after *S) bool
-	At   func(s *S) bool
-	// Name is what reports call it; without one, its Steps do.
+
+	// At is the state predicate of an [InfinitelyOftenCondition].
+	At func(s *S) bool
+
+	// Name describes the condition in results. If Name is empty, results list the Steps.
 	Name string
 }
 
-// Weak is weak fairness of these steps, of all together if there are none.
+// Weak returns weak fairness of the named actions: if they eventually stay enabled, they are taken
+// infinitely often. Several actions count as their disjunction. Without arguments, Weak applies to
+// the whole next-state relation. [Condition.Steps] describes the names.
 func Weak[S comparable](steps ...string) Condition[S] {
 	return Condition[S]{Demand: WeakCondition, Steps: steps}
 }
 
-// Strong is strong fairness of these steps, of all together if there are none.
+// Strong returns strong fairness of the named actions: if they are enabled infinitely often, they
+// are taken infinitely often. The arguments are as for [Weak].
 func Strong[S comparable](steps ...string) Condition[S] {
 	return Condition[S]{Demand: StrongCondition, Steps: steps}
 }
 
-// InfinitelyOften asks for states of at again and again.
+// InfinitelyOften returns the assumption that at is true infinitely often. Results call it by name.
 func InfinitelyOften[S comparable](name string, at func(s *S) bool) Condition[S] {
 	return Condition[S]{Demand: InfinitelyOftenCondition, Name: name, At: at}
 }
 
-// FinitelyOften asks that these steps come to an end.
+// FinitelyOften returns the assumption that the named actions are taken only finitely often, as in
+// "crashes eventually stop". The arguments are as for [Weak].
 func FinitelyOften[S comparable](steps ...string) Condition[S] {
 	return Condition[S]{Demand: FinitelyOftenCondition, Steps: steps}
 }
 
-// While is the condition, kept to steps out of states of when; words say which,
-// for reports: "b2 is in the ISR".
+// While returns a copy of c that applies only to steps from states that satisfy when. The argument
+// words describes those states in results, as in "b2 is in the ISR". While replaces c.When and
+// c.Name.
 func (c Condition[S]) While(words string, when func(before *S) bool) Condition[S] {
 	c.Name = stepsText(c.Steps) + " while " + words
 	c.When = func(before *S, _ Action, _ *S) bool { return when(before) }
 	return c
 }
 
-// String is the condition as reports have it.
+// String returns the condition as results print it, such as "weak fairness of Fetch".
 func (c Condition[S]) String() string { return conditionText(c.Demand, c.Name, c.Steps) }
 
 func conditionText(d ConditionKind, name string, steps []string) string {
@@ -96,7 +113,9 @@ func stepsText(steps []string) string {
 	return strings.Join(steps, " or ")
 }
 
-// ConditionPrefix is how the text of a condition begins: what it asks of a run.
+// ConditionPrefix returns the beginning of a condition's text that names its kind, such as "weak
+// fairness of ". It returns "" if the text does not come from [Condition.String]. Only mc's own
+// packages need it, to shorten lists of conditions.
 func ConditionPrefix(condition string) string {
 	for _, demand := range demands {
 		if strings.HasPrefix(condition, demand) {
@@ -106,10 +125,12 @@ func ConditionPrefix(condition string) string {
 	return ""
 }
 
-// NoFairness is the name of the set without conditions, which every model has.
+// NoFairness is the name of the fairness assumption without conditions, under which a trace may
+// stutter forever in any state. Every model has this assumption.
 const NoFairness = "none"
 
-// FairnessNamed finds a set by name; NoFairness is always there.
+// FairnessNamed returns the entry of m.Fairness with the given name, and reports whether it exists.
+// The name [NoFairness] always exists.
 func (m *Model[S]) FairnessNamed(name string) (*Fairness[S], bool) {
 	f, known := fairnessNamed(unsafe.Pointer(m), name)
 	return (*Fairness[S])(f), known
@@ -126,8 +147,8 @@ func fairnessNamed(untyped unsafe.Pointer, name string) (unsafe.Pointer, bool) {
 	return unsafe.Pointer(&Fairness[raw]{Name: NoFairness, Doc: "No fairness: the system may stutter forever in any state."}), name == NoFairness
 }
 
-// Says reports whether two sets have the same name and the same conditions, as far
-// as reports tell conditions apart.
+// Says reports whether f and other have the same name and the same conditions. It compares
+// conditions by their text, because functions cannot be compared.
 func (f *Fairness[S]) Says(other *Fairness[S]) bool {
 	return sameFairness(unsafe.Pointer(f), unsafe.Pointer(other))
 }
@@ -138,8 +159,8 @@ func sameFairness(first, second unsafe.Pointer) bool {
 		func(a, b Condition[raw]) bool { return a.String() == b.String() })
 }
 
-// FairnessOf finds the set that a claim was decided under, by name: one of the
-// model's, or the claim's own.
+// FairnessOf is like [Model.FairnessNamed], but also finds the property's own assumption, p.Fair.
+// Use it to look up the assumption that a result or a trace names for p.
 func (m *Model[S]) FairnessOf(p *Property[S], name string) (*Fairness[S], bool) {
 	if f, known := m.FairnessNamed(name); known || p.Fair == nil || p.Fair.Name != name {
 		return f, known
@@ -147,7 +168,7 @@ func (m *Model[S]) FairnessOf(p *Property[S], name string) (*Fairness[S], bool) 
 	return p.Fair, true
 }
 
-// FairnessNames are the names of the sets that the model has.
+// FairnessNames returns the names of the model's fairness assumptions, followed by [NoFairness].
 func (m *Model[S]) FairnessNames() []string { return fairnessNames(unsafe.Pointer(m)) }
 
 //go:noinline
@@ -160,12 +181,13 @@ func fairnessNames(untyped unsafe.Pointer) []string {
 	return append(names, NoFairness)
 }
 
-// MaxConditions is how many conditions a fairness set may have together with
-// what a claim is given.
+// MaxConditions is the maximum number of fairness conditions for one liveness property. The
+// conditions of its [Fairness] and those of Property.Given count together.
 const MaxConditions = 64
 
-// CompiledConditions are conditions, made ready to be asked of steps: condition i is
-// bit i of a set.
+// CompiledConditions is a list of fairness conditions, prepared for fast evaluation on steps and
+// states. [Model.Obligations] creates it. Its methods return sets of conditions as bit masks, in
+// which bit i stands for condition i. Only a liveness checker, such as mc's own, needs this type.
 type CompiledConditions[S comparable] struct{ table conditionTable }
 
 // conditionTable implements CompiledConditions for states of any type.
@@ -192,8 +214,9 @@ type pattern struct {
 	when func(before *raw, a Action, after *raw) bool
 }
 
-// Obligations makes conditions ready. It complains of steps that the model does
-// not have.
+// Obligations prepares fairness conditions for evaluation on the steps of m. It returns an error if
+// a condition names an action that m lacks or has no predicate that it needs. More than
+// [MaxConditions] conditions are also an error.
 func (m *Model[S]) Obligations(conditions []Condition[S]) (*CompiledConditions[S], error) {
 	o, err := newConditionTable(unsafe.Pointer(m), unsafe.Pointer(&conditions))
 	return (*CompiledConditions[S])(unsafe.Pointer(o)), err
@@ -285,14 +308,15 @@ func (p Param) value(text string) int16 {
 	return -1
 }
 
-// Len is the number of conditions.
+// Len returns the number of conditions.
 func (o *CompiledConditions[S]) Len() int { return len(o.table.list) }
 
-// Text is condition i as reports have it.
+// Text returns condition i as results print it.
 func (o *CompiledConditions[S]) Text(i int) string { return o.table.list[i].text }
 
-// Expand is the model's, and has rules whose budget is 0 tell as well what that
-// stops, if a condition is about them.
+// Expand generates the successors of s, as [Model.Expand] does. It also runs each rule that has
+// Rule.Spent set and that a condition names, so that out records the steps that a bound of 0
+// blocks.
 func (o *CompiledConditions[S]) Expand(s *S, out *Gatherer[S]) {
 	o.table.expand(unsafe.Pointer(s), &out.buffer)
 }
@@ -305,7 +329,8 @@ func (o *conditionTable) expand(s unsafe.Pointer, out *stepBuffer) {
 	out.flush()
 }
 
-// Served are the conditions that a step is of. It must not repeat the state.
+// Served returns the set of conditions whose actions include the step a from before to after. The
+// step must change the state.
 func (o *CompiledConditions[S]) Served(before *S, a Action, after *S) (set uint64) {
 	return o.table.served((*raw)(unsafe.Pointer(before)), a, (*raw)(unsafe.Pointer(after)))
 }
@@ -319,7 +344,7 @@ func (o *conditionTable) served(before *raw, a Action, after *raw) (set uint64) 
 	return set
 }
 
-// ServedBy are the conditions that a stopped step would be of.
+// ServedBy is like [CompiledConditions.Served] for a step that a bound blocked in the state s.
 func (o *CompiledConditions[S]) ServedBy(s *S, stop BlockedStep) (set uint64) {
 	return o.table.servedBy((*raw)(unsafe.Pointer(s)), stop)
 }
@@ -345,7 +370,7 @@ func (p *pattern) fits(args *Args) bool {
 	return true
 }
 
-// Met are the conditions about states that a state meets.
+// Met returns the set of [InfinitelyOften] conditions whose predicate is true in s.
 func (o *CompiledConditions[S]) Met(s *S) (set uint64) { return o.table.met((*raw)(unsafe.Pointer(s))) }
 
 func (o *conditionTable) met(s *raw) (set uint64) {

@@ -1,31 +1,37 @@
 package model
 
-// Forgetting makes states with other numbers one: those that differ in what only
-// rises and is compared but never counted with (a version, the beginning of a log
-// that everybody has). Without it such a state is a new one for ever, no run comes
-// back to where it was, and claims about what goes on for ever hold because they
-// cannot break.
+// Forgetting normalizes states, so that a search treats states as equal if they differ only in
+// numbers that grow without limit. Examples are a version number, or the length of a log prefix
+// that every replica has. The model may compare such numbers, but its behavior must not depend on
+// their absolute values. Set it in Model.Forgets.
 //
-// Other than a symmetry it leaves everybody who they are: where action a leads from s
-// to t, it leads from what s becomes to a state that becomes what t does, and to
-// nothing else. Different successors of a state stay different, and one that is
-// another state does not become the state itself. Properties, conditions of fairness
-// and budgets say the same of both. So it may be used for claims about runs, too.
-// modeltest.Conform holds a model to all that.
+// Without normalization, every increase gives a new state, so no trace returns to an earlier state.
+// Liveness properties then hold only because the search finds no cycle.
+//
+// Unlike symmetry reduction, the normalization must not rename nodes, which makes it sound for
+// liveness properties too. It must follow these rules, which modeltest.Conform checks:
+//
+//   - If an action leads from s to t, it leads from the normalized s to a state that normalizes as
+//     t does, and to no other state.
+//   - Different successors of a state stay different, and a successor that differs from the state
+//     does not become that state.
+//   - Properties, fairness conditions and bounds give the same results for a state and its
+//     normalized form.
 type Forgetting[S comparable] struct {
-	// Doc is what is forgotten, as the end of a sentence that begins with "states are
-	// counted": "up to the numbers of partition epochs".
+	// Doc says what the normalization ignores. It completes the sentence "states are counted ...",
+	// as in "up to the numbers of partition epochs".
 	Doc string
 
-	// Apply rewrites a state to the one that stands for it.
+	// Apply replaces s with its normalized form.
 	Apply func(s *S)
 
-	// Adds says what has been added from one state to another that becomes the same:
-	// "2 partition epochs". It is empty if nothing has.
+	// Adds describes how much the numbers grew between two states with the same normalized form, as
+	// in "2 partition epochs". It returns "" if nothing grew.
 	Adds func(before, after *S) string
 }
 
-// Alike reports whether two states are one, but for what is forgotten.
+// Alike reports whether two states are equal after m.Forgets has normalized them. If m.Forgets is
+// nil, Alike compares the states directly.
 func (m *Model[S]) Alike(a, b *S) bool {
 	if m.Forgets == nil || *a == *b {
 		return *a == *b

@@ -2,9 +2,12 @@ package model
 
 import "unsafe"
 
-// Gatherer expands states: it hands a Steps to the rules of a model and passes
-// the successors on, many at a time, which spares each the way through several
-// calls. Like its Steps it belongs to one goroutine.
+// Gatherer collects the successors that a model's rules generate, and passes them to a callback. It
+// is the receiving side of [Steps]. You need a Gatherer only to write your own search: create one
+// with [NewSteps], and pass it to [Model.Expand].
+//
+// A Gatherer delivers successors in batches, which saves several calls for each. It is not safe for
+// concurrent use.
 type Gatherer[S comparable] struct{ buffer stepBuffer }
 
 // present is what expanding needs of a rule that is not absent. The rules themselves are
@@ -15,9 +18,10 @@ type present struct {
 	arity  int
 }
 
-// NewGatherer returns a Gatherer that calls sink for up to size successors, of
-// any number of states; At has them. Unless WithArgs is called, of an action
-// only the rule is given.
+// NewGatherer returns a Gatherer that calls sink with batches of up to size successors. One batch
+// may have successors of several states. The successor of actions[i] is [Gatherer.At](i). For
+// speed, the actions have only their Rule set, unless you call [Gatherer.WithArgs]. [NewSteps] is
+// simpler to use.
 func NewGatherer[S comparable](size int, sink func(actions []Action)) *Gatherer[S] {
 	var s S
 	g := new(Gatherer[S])
@@ -37,9 +41,9 @@ func (o *stepBuffer) init(size uintptr, batch int, sink func(actions []Action)) 
 	o.next = unsafe.Pointer(&o.words[0])
 }
 
-// NewSteps returns a Gatherer that passes each successor to sink, before
-// Expand returns. The state that sink receives is valid, and may be rewritten
-// by it, until sink returns.
+// NewSteps returns a Gatherer that calls sink once for each successor, with the action that leads
+// to it. All calls happen before [Model.Expand] returns. The state is valid only until sink
+// returns, and sink may modify it.
 func NewSteps[S comparable](sink func(Action, *S)) *Gatherer[S] {
 	var s S
 	return (*Gatherer[S])(unsafe.Pointer(newSteps(unsafe.Sizeof(s), func(a Action, after unsafe.Pointer) { sink(a, (*S)(after)) })))
@@ -56,25 +60,27 @@ func newSteps(size uintptr, sink func(Action, unsafe.Pointer)) *stepBuffer {
 	return o
 }
 
-// WithArgs tells whether actions are to have their arguments.
+// WithArgs sets whether the actions that the callback receives include their arguments.
 func (g *Gatherer[S]) WithArgs(wanted bool) { g.buffer.named = wanted }
 
-// At is the i-th of the successors that sink is called for. They lie one
-// behind the other, each at a multiple of 8 bytes.
+// At returns successor i of the batch that the callback of [NewGatherer] is handling. The
+// successors are consecutive in memory, and each starts at a multiple of 8 bytes.
 func (g *Gatherer[S]) At(i int) *S { return (*S)(g.buffer.at(i)) }
 
 func (o *stepBuffer) at(i int) unsafe.Pointer {
 	return unsafe.Pointer(&o.words[uintptr(i)*o.stride/8])
 }
 
-// Flush passes on what has been gathered.
+// Flush passes the buffered successors to the callback. Call it after the last [Model.Gather].
 func (g *Gatherer[S]) Flush() { g.buffer.flush() }
 
-// Count is the number of successors so far.
+// Count returns the number of successors that g has collected since its creation, including those
+// that are still buffered.
 func (g *Gatherer[S]) Count() int { return g.buffer.passed + g.buffer.n }
 
-// Narrow tells that no state has a bit that widest lacks, so that a step need
-// not copy what comes behind the last of them. Nil tells nothing.
+// Narrow speeds up [Steps.Step]. It declares that no state has a bit that widest lacks, so that
+// Step need not copy the bytes after the last of those bits. Pass Model.Widest. A nil argument has
+// no effect.
 func (g *Gatherer[S]) Narrow(widest *S) { g.buffer.narrow(unsafe.Pointer(widest)) }
 
 //go:noinline
@@ -93,46 +99,49 @@ func (o *stepBuffer) narrow(widest unsafe.Pointer) {
 	}
 }
 
-// Overflowed returns the rule that had no room for a step and what is to be
-// said of it: "" if there is none.
+// Overflowed returns the first error that a rule has caused, with the index of that rule. A rule
+// causes an error if it calls [Steps.Overflow], or passes the wrong number of arguments to
+// [Steps.Step]. If there was no error, complaint is "".
 func (g *Gatherer[S]) Overflowed() (rule int, complaint string) {
 	return g.buffer.culprit, g.buffer.over
 }
 
-// Stopped gives the budgets that stopped a step of the state gathered last:
-// those of which one alone did, and the sets of several that did together. The
-// slice is valid until the next state.
+// Stopped returns the bounds that blocked steps in the state that was expanded last. Each bound in
+// alone blocked some step by itself. Each entry of jointly is a set of bounds that blocked a step
+// together. The slice is valid until the next state is expanded.
 func (g *Gatherer[S]) Stopped() (alone Budgets, jointly []Budgets) {
 	return g.buffer.alone, g.buffer.jointly
 }
 
-// BlockedStep is a step that budgets kept a rule from taking: of the instance that the
-// action is, or of Any.
+// BlockedStep is a step that a rule would have taken if bounds had not blocked it. A rule reports
+// it with [Steps.Stopped], and [Gatherer.Stops] returns it.
 type BlockedStep struct {
-	Action Action
-	Any    bool
-	By     Budgets
+	Action Action  // the blocked action
+	Any    bool    // whether the rule gave no arguments, so that all its instances count
+	By     Budgets // the bounds that blocked the step
 }
 
-// NoteStops tells whether stopped steps are to be kept one by one.
+// NoteStops sets whether g records each step that a bound blocks, for [Gatherer.Stops].
 func (g *Gatherer[S]) NoteStops(wanted bool) { g.buffer.noting = wanted }
 
-// Stops are the steps that budgets stopped in the state gathered last. The
-// slice is valid until the next state.
+// Stops returns the steps that bounds blocked in the state that was expanded last. It needs an
+// earlier call of [Gatherer.NoteStops]. The slice is valid until the next state is expanded.
 func (g *Gatherer[S]) Stops() []BlockedStep { return g.buffer.stops }
 
-// Rule is the index of the rule that was applied last: the culprit when a
-// rule panics.
+// Rule returns the index of the rule that ran last. After a panic, it identifies the rule that
+// panicked.
 func (g *Gatherer[S]) Rule() int { return int(g.buffer.rule) }
 
-// Expand applies every rule of m that is not absent to s, in the model's order.
+// Expand generates all successors of s, and passes them to the callback of out. It runs every rule
+// that is not Absent, in the order of m.Rules.
 func (m *Model[S]) Expand(s *S, out *Gatherer[S]) {
 	m.Gather(s, out)
 	out.Flush()
 }
 
-// Gather is Expand, but successors may be left for a later Flush. Which rules are absent is
-// looked at when out is first given m, not in every state.
+// Gather is like [Model.Expand], but may leave successors in the buffer of out until
+// [Gatherer.Flush]. Both methods read Rule.Absent when out is first used with m, and not again for
+// each state.
 func (m *Model[S]) Gather(s *S, out *Gatherer[S]) {
 	out.buffer.gather(unsafe.Pointer(m), unsafe.Pointer(s))
 }
@@ -162,7 +171,8 @@ func (o *stepBuffer) learn(untyped unsafe.Pointer) {
 	}
 }
 
-// GatherRule is Gather with one rule of m, by its index.
+// GatherRule is like [Model.Gather], but runs only the rule with the given index, even if it is
+// Absent.
 func (m *Model[S]) GatherRule(rule int, s *S, out *Gatherer[S]) {
 	out.buffer.gatherRule(unsafe.Pointer(m), rule, unsafe.Pointer(s))
 }
@@ -176,8 +186,8 @@ func (o *stepBuffer) gatherRule(m unsafe.Pointer, rule int, s unsafe.Pointer) {
 	r.Expand((*raw)(s), (*Steps[raw])(unsafe.Pointer(o)))
 }
 
-// Successor applies the single action a to s and reports whether it is
-// enabled there. It is the slow, careful way that replay uses.
+// Successor returns the state to which the action a leads from s, and reports whether a is enabled
+// in s. It is slower than [Model.Expand], and is meant for replaying a trace.
 func (m *Model[S]) Successor(s *S, a Action) (after S, enabled bool) {
 	if next := successor(unsafe.Pointer(m), unsafe.Sizeof(after), unsafe.Pointer(s), a); next != nil {
 		return *(*S)(next), true

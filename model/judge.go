@@ -6,9 +6,9 @@ import "unsafe"
 // is decided: whether it is broken or, for a goal, reached. Whoever searches,
 // plays, replays or compares asks them.
 
-// DecidedIn reports whether the state s by itself decides p, and why: the
-// witness of what is wrong; for a goal what it tells, if it does. A property about
-// steps or successors is decided by no state alone.
+// DecidedIn reports whether the state s violates the invariant p, or reaches the goal p. For a
+// violation, why is the invariant's error. For a goal, why is the result of p.Tell, if that is set.
+// DecidedIn returns false for every other kind of property.
 func (p *Property[S]) DecidedIn(s *S) (decided bool, why error) {
 	switch {
 	case p.Kind.Subject() != OfStates:
@@ -23,7 +23,9 @@ func (p *Property[S]) DecidedIn(s *S) (decided bool, why error) {
 	return why != nil, why
 }
 
-// DecidedBy reports whether the step a from before to after decides p, and why.
+// DecidedBy reports whether the step a from before to after violates the action property p, or
+// reaches a goal of kind [ReachableStep]. The error why is the result of p.Step. DecidedBy returns
+// false for every other kind of property.
 func (p *Property[S]) DecidedBy(before *S, a Action, after *S) (decided bool, why error) {
 	if p.Kind.Subject() != OfSteps {
 		return false, nil
@@ -37,7 +39,10 @@ type noSuccessor struct{}
 
 func (noSuccessor) Error() string { return "no action is enabled" }
 
-// DecidedAt reports whether the end of path, a run of m, decides p, and why.
+// DecidedAt reports whether the last state or the last step of path violates p, or reaches the goal
+// p. It combines [Property.DecidedIn], [Property.DecidedBy] and the check for deadlock, and why has
+// the same meaning. Use it to confirm a counterexample. DecidedAt returns false for a liveness
+// property; see [Model.Assess].
 func (m *Model[S]) DecidedAt(p *Property[S], path Path[S]) (decided bool, why error) {
 	last := &path.Start
 	var before *S

@@ -1,39 +1,65 @@
 package model
 
-// Kind tells how a property is to be read: what it is asked of, and what an
-// answer means. All that differs between kinds is in the table below.
+// Kind says what type of requirement a [Property] is, and so which of its functions mc calls. The
+// constructors of properties set it.
 type Kind uint8
 
+// These are the kinds of properties. The liveness kinds, from Eventually to EventuallyNeverHas,
+// apply to every fair infinite trace.
 const (
-	Always    Kind = iota // State must return nil in every reachable state
-	Step                  // Step must return nil for every step out of a reachable state
-	Reachable             // Goal must be true in some reachable state
-	Deadlock              // every reachable state within the constraint must have a successor
+	// Always is an invariant: Property.State must return nil in every reachable state.
+	Always Kind = iota
 
-	// What follows is asked of runs that go on for ever, those that are fair. P
-	// and Q are the states of From and To, A the steps of Taken.
-	Eventually          // every run meets Q
-	AlwaysEventually    // every run meets Q again and again
-	EventuallyAlways    // every run is within Q from some moment on
-	LeadsTo             // after every P there is a Q, at once or later
-	AlwaysEventuallyHas // every run takes an A again and again
-	EventuallyNeverHas  // every run takes no A any more, from some moment on
+	// Step is an action property: Property.Step must return nil for every step from a reachable
+	// state.
+	Step
 
-	ReachableStep // Step must return something for some step out of a reachable state
+	// Reachable is a goal: Property.Goal must be true in some reachable state.
+	Reachable
+
+	// Deadlock is freedom from deadlock: every reachable state within the state constraint must
+	// have a successor.
+	Deadlock
+
+	// Eventually requires Property.To to be true at some time. See [Guarantee].
+	Eventually
+
+	// AlwaysEventually requires Property.To to be true infinitely often. See [Recurrence].
+	AlwaysEventually
+
+	// EventuallyAlways requires Property.To to stay true from some time on. See [Persistence].
+	EventuallyAlways
+
+	// LeadsTo requires Property.To to be true in or after each state that satisfies Property.From.
+	// See [Response].
+	LeadsTo
+
+	// AlwaysEventuallyHas requires infinitely many steps that satisfy Property.Taken. See
+	// [RecurringStep].
+	AlwaysEventuallyHas
+
+	// EventuallyNeverHas allows only finitely many steps that satisfy Property.Taken. See
+	// [CeasingStep].
+	EventuallyNeverHas
+
+	// ReachableStep is a goal about a step: Property.Step must return an error for some step from a
+	// reachable state. The error describes the step that was found.
+	ReachableStep
 
 	// TemporalFormula is the kind of a liveness property of a TLA+ specification.
 	// A model in Go cannot use it.
 	TemporalFormula
 )
 
-// Subject is what a kind of property is asked of.
+// Subject says what a [Kind] of property is evaluated on. A search uses it to decide when to check
+// the property.
 type Subject uint8
 
 const (
-	OfStates         Subject = iota // a state alone
-	OfSteps                         // a step: a state, an action and the state it leads to
-	OfSuccessors                    // a state and whether it has any successor
-	OfInfiniteTraces                // a run that goes on for ever: a Lasso
+	OfStates         Subject = iota // one state: an invariant or a goal
+	OfSteps                         // one step, with the states before and after it
+	OfSuccessors                    // whether a state has any successor: the deadlock check
+	OfInfiniteTraces                // an infinite trace, given as a Lasso: a liveness property
 )
 
 // kinds is the table of kinds.
@@ -59,11 +85,11 @@ var kinds = [...]struct {
 	TemporalFormula: {"temporal", OfInfiniteTraces, false},
 }
 
-// String is the kind as lists, results and traces have it. That a state has a
-// successor is a claim about always.
+// String returns the name of the kind in lists, results and traces, such as "leads-to". The name of
+// [Deadlock] is "always", like that of [Always].
 func (k Kind) String() string { return kinds[k].word }
 
-// Kinds lists all kinds.
+// Kinds returns every [Kind], in the order of their declaration.
 func Kinds() []Kind {
 	all := make([]Kind, len(kinds))
 	for i := range all {
@@ -72,13 +98,14 @@ func Kinds() []Kind {
 	return all
 }
 
-// Subject is what a property of this kind is asked of.
+// Subject returns what a property of this kind is evaluated on.
 func (k Kind) Subject() Subject { return kinds[k].subject }
 
-// Temporal reports whether the kind is about what a run does in the long run.
+// Temporal reports whether k is a kind of liveness property.
 func (k Kind) Temporal() bool { return kinds[k].subject == OfInfiniteTraces }
 
-// Asks tells which of From, To and Taken a property of a temporal kind needs.
+// Asks reports which of the functions From, To and Taken a [Property] of this kind must set. All
+// results are false unless k is a liveness kind that a Go model can use.
 func (k Kind) Asks() (from, to, taken bool) {
 	switch {
 	case !k.Temporal() || k == TemporalFormula:
@@ -89,12 +116,13 @@ func (k Kind) Asks() (from, to, taken bool) {
 	return k == LeadsTo, true, false
 }
 
-// IsGoal tells kinds that look for something wanted from those that look for
-// something wrong.
+// IsGoal reports whether k is [Reachable] or [ReachableStep]. For these kinds, finding a trace is a
+// success rather than a violation.
 func (k Kind) IsGoal() bool { return kinds[k].goal }
 
-// DeadlockName is the name under which every model can be asked for
-// deadlocks; no property of a model may have it.
+// DeadlockName is the name of the built-in property that every reachable state has a successor.
+// Every model has this property, and mc checks it if a check names it. A model must not give this
+// name to a property of its own.
 const DeadlockName = "deadlock"
 
 // noDeadlock is the property that some rule is enabled in every reachable

@@ -6,23 +6,25 @@ import (
 	"unsafe"
 )
 
-// LassoEvaluation is what a lasso is to a temporal claim.
+// LassoEvaluation says whether one [Lasso] is a counterexample to a liveness property, and why.
+// [Model.Assess] returns it.
 type LassoEvaluation struct {
-	Broken   bool   // the lasso is fair and breaks the claim
-	Why      string // in either case
-	Evidence []Evidence
+	Broken   bool       // whether the lasso is fair and violates the property
+	Why      string     // the explanation of Broken, whether true or false
+	Evidence []Evidence // one entry for each fairness condition
 }
 
-// Evidence is why a lasso meets a condition, or why it does not.
+// Evidence explains why a [Lasso] satisfies one fairness condition, or why it does not.
 type Evidence struct {
-	Condition string `json:"condition"`
-	Met       bool   `json:"met"`
-	Words     string `json:"words"` // "taken in step 4"
+	Condition string `json:"condition"` // the text of the condition
+	Met       bool   `json:"met"`       // whether the lasso satisfies the condition
+	Words     string `json:"words"`     // the reason, such as "taken in step 4"
 }
 
-// Assess reports whether a lasso of m breaks the temporal claim p under f; nil
-// is no fairness. It goes by the definitions, state by state, and shares nothing
-// with a search. That the lasso is a run of m is for its caller to know.
+// Assess checks whether a lasso is a counterexample to the liveness property p under the fairness
+// assumption f. A nil f means no fairness. Assess applies the definitions state by state,
+// independently of the search, so it can confirm the result of a search. It does not check that the
+// lasso is a trace of m.
 func (m *Model[S]) Assess(p *Property[S], f *Fairness[S], lasso *Lasso[S]) (*LassoEvaluation, error) {
 	states := make([]unsafe.Pointer, 1+len(lasso.Steps))
 	states[0] = unsafe.Pointer(&lasso.Start)
@@ -218,7 +220,8 @@ func (r *round) number(k int) string { return fmt.Sprint(r.lasso.loop + k) }
 // place is state k of the loop in words.
 func (r *round) place(k int) string { return AfterStep(r.lasso.loop + k) }
 
-// AfterStep is state i of a run in words.
+// AfterStep names state i of a trace for a message: "at the start" for 0, and otherwise "after step
+// i". Only mc's own packages need it.
 func AfterStep(i int) string {
 	if i == 0 {
 		return "at the start"

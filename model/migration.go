@@ -4,12 +4,12 @@ package model
 // state type or its actions changed. Adding or removing a field that is always
 // zero needs no migration. All functions must be set.
 type Migration[S comparable] struct {
-	// Decode converts the JSON of a recorded state. It reports false if the state
-	// does not have the earlier layout.
+	// Decode converts the JSON of a recorded state to the current state type. It reports false if
+	// the state does not have the earlier layout.
 	Decode func(state []byte, into *S) bool
 
-	// Align copies from actual to recorded what the earlier layout could not
-	// express. Replay then compares the views of the two states.
+	// Align copies the values that the earlier layout could not express from the replayed state,
+	// actual, to the decoded state, recorded. Replay then compares the views of the two states.
 	Align func(recorded, actual *S)
 
 	// FormerAction returns the text that a current action had in the earlier version.
@@ -20,7 +20,7 @@ type Migration[S comparable] struct {
 	// actual is nil. Correction returns "" if no known correction applies.
 	Correction func(rule string, before, recorded, actual *S) string
 
-	// Properties describes, by name, the corrections to properties.
+	// Properties maps the name of each corrected property to a description of the correction.
 	Properties map[string]string
 
 	_ struct{}

@@ -6,12 +6,13 @@ import (
 	"strings"
 )
 
-// Unmet returns the conditions that values do not meet.
+// Unmet returns the entries of needs that the values of the constants do not satisfy.
+// Property.Needs and Constant.Needs hold such conditions. A condition has one of these forms:
 //
-// A condition names a constant that must be on, above 0, or different from its first
-// choice ("reads"). It can also list the acceptable values ("recovery=last-leader|balanced"),
-// require a higher bound ("session_expirations>1"), or give alternatives
-// ("process_crashes or controlled_shutdowns").
+//   - "reads": the constant is on, is above 0, or differs from its first choice.
+//   - "recovery=last-leader|balanced": the constant has one of these values.
+//   - "session_expirations>1": the constant is above this number.
+//   - "process_crashes or controlled_shutdowns": at least one of these conditions is true.
 func Unmet(constants []Constant, values Values, needs []string) (unmet []string) {
 	for _, need := range needs {
 		if !met(constants, values, need) {
@@ -21,7 +22,8 @@ func Unmet(constants []Constant, values Values, needs []string) (unmet []string)
 	return unmet
 }
 
-// Speaks lists the constants that a condition speaks of.
+// Speaks returns the names of the constants that one condition mentions. The condition has the
+// syntax of [Unmet]. For "reads>1 or acks=all", the names are reads and acks.
 func Speaks(need string) (names []string) {
 	for one := range strings.SplitSeq(need, " or ") {
 		name, _, _ := strings.Cut(one, ">")

@@ -5,8 +5,9 @@ import (
 	"reflect"
 )
 
-// CheckPlain reports the first field that keeps S from being identified by
-// its bytes: a pointer, a string, a float, an int of unfixed size, padding.
+// CheckPlain returns an error if S cannot be a state type, because its bytes do not identify its
+// value. The error names the first offending field: for example a pointer, a string, a float, an
+// int without a fixed size, or padding. modeltest.Conform includes this check.
 func CheckPlain[S comparable]() error {
 	t := reflect.TypeFor[S]()
 	return plain(t, t.Name())
@@ -43,7 +44,9 @@ func plainStruct(t reflect.Type, path string) error {
 	return nil
 }
 
-// SetAllBits sets every bit of v, which is of a plain type; a boolean has one.
+// SetAllBits sets every bit of the integers in v, and sets its booleans to true. It skips blank
+// fields. The value must be addressable, and its type must pass [CheckPlain]. mc's own packages use
+// it to build a mask like Model.Widest that allows every state.
 func SetAllBits(v reflect.Value) {
 	switch v.Kind() {
 	case reflect.Bool:

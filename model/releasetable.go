@@ -1,11 +1,12 @@
 package model
 
-// ReleaseTable describes a model that derives the defaults of its constants from
-// the history of a product. Two constants refine the variant: the exact version
-// and the mode of operation. They act only through the defaults that they select.
+// ReleaseTable extends [Variants] for a model that derives the defaults of its constants from a
+// product's release history. Two more constants then refine the protocol version: the exact release
+// and the mode of operation. They affect the model only through the defaults that they select. mc's
+// Kafka model uses a ReleaseTable, and most models need none.
 type ReleaseTable struct {
-	// Version names the constant that holds the exact version. Resolve sets it for
-	// each name in Family.Also.
+	// Version names the constant that holds the exact release. [Variants.Resolve] sets that
+	// constant for each name in Family.Also.
 	Version string
 
 	// Mode names the constant that holds the mode of operation.
@@ -15,14 +16,17 @@ type ReleaseTable struct {
 	// releases. Files that those releases stored depend on these defaults.
 	Uncorrected string
 
-	// Former and FixedIn implement the methods of Variants with the same names.
-	Former  func(set map[string]string) map[string]string
+	// Former implements [Variants.Former].
+	Former func(set map[string]string) map[string]string
+
+	// FixedIn implements [Variants.FixedIn].
 	FixedIn func(constant, value string, set map[string]string) []string
 
 	_ struct{}
 }
 
-// VersionKey returns the constant that holds the exact version, or "" if there is none.
+// VersionKey returns the name of the constant that holds the exact release. It returns "" if v has
+// no [ReleaseTable].
 func (v *Variants) VersionKey() string {
 	if v == nil || v.Releases == nil {
 		return ""
@@ -30,14 +34,14 @@ func (v *Variants) VersionKey() string {
 	return v.Releases.Version
 }
 
-// Selects reports whether a constant refines the variant by an exact version or a mode.
+// Selects reports whether the named constant is the Version or the Mode of the [ReleaseTable].
 func (v *Variants) Selects(constant string) bool {
 	return v.VersionKey() != "" && (constant == v.Releases.Version || constant == v.Releases.Mode)
 }
 
-// Former returns constants that build the model that set built in earlier mc
-// releases. It returns nil if the meaning of set has not changed, or if those
-// releases did not accept set.
+// Former helps to read files that earlier releases of mc stored. Given the constants set from such
+// a file, it returns the constants that now build the same model. It returns nil if the meaning of
+// set has not changed, or if those releases did not accept set.
 func (v *Variants) Former(set map[string]string) map[string]string {
 	if v.VersionKey() == "" {
 		return nil
@@ -50,9 +54,9 @@ func (v *Variants) Former(set map[string]string) map[string]string {
 	return v.Releases.Former(set)
 }
 
-// FixedIn returns the first release on each branch in which a constant no longer
-// has a faulty value, oldest first. It lists only releases after the one that set
-// selects, in the mode of set where they support it. It returns nil if there are none.
+// FixedIn returns the releases that fix a bug, which is given as a constant and its faulty value.
+// The result has the first such release on each branch, oldest first. It lists only releases after
+// the one that set selects, in the mode of set where they support it. It is nil if there are none.
 func (v *Variants) FixedIn(constant, value string, set map[string]string) []string {
 	if v.VersionKey() == "" {
 		return nil

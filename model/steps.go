@@ -6,11 +6,9 @@ import (
 	"unsafe"
 )
 
-// Steps is what a rule writes the successors of a state to: Step begins one,
-// Drop takes it back, Stopped says that there would be one but for a budget,
-// Overflow that the state's encoding has no room for it. A Steps belongs to one goroutine and is reused for every state that is
-// expanded; in steady state it allocates nothing. Whoever expands states has
-// its other half, a Gatherer.
+// Steps receives the successors that a rule's Expand function generates. Most rules call only
+// [Steps.Step]. A search reuses one Steps for every state, without allocating, so a rule must not
+// keep it or share it between goroutines. A [Gatherer] passes the successors on to the search.
 type Steps[S comparable] struct{ buffer stepBuffer }
 
 // stepBuffer implements Steps and Gatherer for states of any size.
@@ -42,10 +40,10 @@ type stepBuffer struct {
 	_       [16]uint64
 }
 
-// Step begins a successor: a copy of the state being expanded, to be edited
-// in place. It is valid until the next call of Step or until the rule returns.
-// The arguments are those of the action, in the order of the rule's Params; an
-// action has six at most.
+// Step adds a successor and returns it. The successor starts as a copy of the state being expanded,
+// and the rule modifies it in place. The pointer is valid until the next call of Step, or until the
+// rule returns. Pass one argument for each of the rule's Params, in order. An action can have at
+// most six arguments.
 func (o *Steps[S]) Step(args ...uint8) *S {
 	b := &o.buffer
 	if (b.n == len(b.actions) || b.named || len(args) != b.arity) && !b.prepare(args) {
@@ -106,7 +104,8 @@ func (o *stepBuffer) name(a *Action, args []uint8) bool {
 	return o.skip == nil || !o.skip(*a)
 }
 
-// Drop takes the last Step back: it turned out not to be enabled.
+// Drop discards the successor from the last call of [Steps.Step]. Call it if a rule finds out only
+// while it builds the successor that the step is not enabled.
 func (o *Steps[S]) Drop() { o.buffer.drop() }
 
 func (o *stepBuffer) drop() {
@@ -117,14 +116,13 @@ func (o *stepBuffer) drop() {
 	}
 }
 
-// Stopped notes that the rule would take a step in this state, were it not for
-// budgets that are spent: the given ones, all of which stand in its way. A rule
-// asks for what it needs first and for its budgets last, so that what is noted
-// is what more of them would allow. The empty set notes nothing.
+// Stopped reports that the rule would take a step in this state, but that every bound in by is
+// exhausted and blocks it. Results then say which bounds limited the search, and fairness counts
+// the step as enabled. Check the rule's other preconditions first, so that Stopped reports only
+// steps that larger bounds would allow. An empty set has no effect.
 //
-// The arguments are those of the step, where the rule has several instances and
-// fairness may be asked of one of them; without them every instance counts as
-// stopped.
+// Pass the arguments of the step if a fairness condition may name a single instance of the rule.
+// Without arguments, every instance counts as blocked.
 func (o *Steps[S]) Stopped(by Budgets, args ...uint8) { o.buffer.stopped(by, args) }
 
 func (o *stepBuffer) stopped(by Budgets, args []uint8) {
@@ -151,9 +149,9 @@ func (o *stepBuffer) together(by Budgets) {
 	}
 }
 
-// Overflow reports that the encoding of the state is too small for the step
-// that the rule wants to take. The run stops with an error that quotes what:
-// a state is never cut silently.
+// Overflow reports that the state type is too small for the step that the rule is taking, for
+// example because an array is full. It discards the rule's last successor. The search stops with an
+// error that quotes what, so that no state is truncated silently.
 func (o *Steps[S]) Overflow(what string) { o.buffer.overflow(what) }
 
 func (o *stepBuffer) overflow(what string) {

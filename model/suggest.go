@@ -2,8 +2,9 @@ package model
 
 import "fmt"
 
-// DidYouMean is ", did you mean \"x\"?" for the known name nearest to the one
-// that was given, or "" if none is near.
+// DidYouMean returns a spelling suggestion to append to an error message about an unknown name. The
+// result has the form `, did you mean "x"?`, where x is the entry of known that is closest to
+// given. The result is "" if no entry is close.
 func DidYouMean(given string, known []string) string {
 	if text := Nearest(given, known); text != "" {
 		return text + "?"
@@ -11,7 +12,8 @@ func DidYouMean(given string, known []string) string {
 	return ""
 }
 
-// Nearest is DidYouMean without its question mark, to go on after it.
+// Nearest returns the spelling suggestion of [DidYouMean] without its question mark, for a message
+// that continues after the suggestion.
 func Nearest(given string, known []string) string {
 	best, distance := "", len(given)/2+1
 	for _, k := range known {

@@ -2,29 +2,40 @@ package model
 
 import "strings"
 
-// Term is a word that people use of what a model is of, and no name in it.
+// Term is a glossary entry about the modeled system, such as "high watermark", which mc explain
+// prints. It covers a term that is not the name of a constant, an action or a property.
 type Term struct {
-	Names []string // "high watermark", "HW"
-	Doc   string   // what it is in the model
-	See   []string // topics that say more
+	Names []string // the term and its synonyms, such as "high watermark" and "HW"
+	Doc   string   // how the model represents the concept
+	See   []string // related topics of mc explain
 
-	// Sentence is what it is, in one, for a glossary; and Picture is where a run shows
-	// it. The picture is optional. Words that are no terms of a glossary have neither.
+	// Sentence defines the term in one sentence, for the glossary. If it is empty, the glossary
+	// does not list the term.
 	Sentence string
-	Picture  Picture
 
-	// LeftOut says that the model does not have it: faults there cannot be seen.
+	// Picture optionally illustrates a term that has a Sentence.
+	Picture Picture
+
+	// LeftOut reports that the model omits the concept, so that mc cannot find bugs in it.
 	LeftOut bool
 }
 
-// Picture is the end of a script, which shows what a term means.
+// Picture selects the diagram that illustrates a [Term]. The diagram shows the state at the end of
+// a script.
 type Picture struct {
-	Spec   string   // the spec with the script; empty: there is none
-	Fields []string // what is drawn of the lanes beside their logs: "ISR"; "LEO of" is all that begins so
-	Says   string   // what to look at, in a sentence
+	// Spec names the spec that has the script. If it is empty, there is no diagram.
+	Spec string
+
+	// Fields names the fields of the [View] that the diagram shows beside the logs, such as "ISR".
+	// An entry such as "LEO of" selects every field whose name begins with it.
+	Fields []string
+
+	// Says is a caption that tells the reader what to look at.
+	Says string
 }
 
-// Named reports whether the word is a name of the term, however it is spelled.
+// Named reports whether word is one of the term's names. It ignores case, spaces, hyphens,
+// underscores and dots.
 func (t *Term) Named(word string) bool {
 	for _, name := range t.Names {
 		if strings.EqualFold(plainly(name), plainly(word)) {

@@ -5,60 +5,68 @@ import (
 	"slices"
 )
 
-// Variants are the ways to run one model that can be put side by side: a
-// protocol as it was over time, with a fault and without. Each runs the same
-// rules on the same state, so that a schedule of one can be tried on another.
+// Variants lists the protocol versions of a model, such as a protocol before and after a fix, so
+// that mc can compare them. All versions have the same actions and the same state type, so a trace
+// of one version can be replayed on another. Set it in Template.Variants.
 //
-// A variant is a choice of values: its name is a value of Constant, and stands
-// for the values that Set gives to other constants, and for nothing else; where
-// Set is empty, the name itself is what the model goes by. Or a variant is a template of its
-// own, whose name Model has; then Constant is empty, and all these templates
-// have the same Variants.
+// There are two ways to define the versions:
+//
+//   - One constant, which the field Constant names, selects the version. The version's name then
+//     stands only for the values that Variant.Set gives to other constants. If Set is empty, the
+//     model reads the name itself.
+//   - Each version is a separate template, which Variant.Model names. The field Constant is then
+//     empty, and all of those templates have the same Variants.
 type Variants struct {
-	Subject  string // what they are variants of: "Kafka's replication protocol"
-	Constant string // "generation"
+	Subject  string // the protocol in words, such as "Kafka's replication protocol"
+	Constant string // the constant that selects the version, such as "generation"
 
-	// Families are lists of variants with a name. What comes after the first
-	// family varies it.
+	// Families groups the versions into named lists. The first family has the base versions. Each
+	// version in a later family modifies a base version.
 	Families []Family
 
-	// Releases is nil unless the model derives its variants from a release history.
+	// Releases is nil unless the model derives its versions from a release history.
 	Releases *ReleaseTable
 }
 
-// Family is a list of variants in an order that means something: a later one
-// is to be better than those before it.
+// Family is a named, ordered list of protocol versions, such as the releases of a product. Each
+// version is meant to improve on those before it.
 type Family struct {
-	Name  string // of the list: "generations"
-	One   string // of a member: "generation"
-	Label string // what stands before the name of a member in a heading: "Kafka" 2.8
-	List  []Variant
+	Name  string    // the name of the list, such as "generations"
+	One   string    // the word for one member, such as "generation"
+	Label string    // the prefix of a member's name in headings, as in "Kafka" 2.8
+	List  []Variant // the versions, in order
 
-	// Also are further names, each of a member (Of), with what differs in Set
-	// and a remark in Doc. They are understood, and no variants of their own.
+	// Also lists aliases, which mc accepts but does not list as versions of their own. In an alias,
+	// Of names the member that it stands for, Set has any differences, and Doc is a remark.
 	Also []Variant
 
-	// Versions says that names are versions: one that nothing has goes by its
-	// branch, and what is near it goes by its numbers.
+	// Versions reports that the names are version numbers, such as "3.7". [Variants.Resolve] then
+	// maps an unlisted number to a listed one, by its branch and its numeric order.
 	Versions bool
 }
 
-// Variant is one way to run a model.
+// Variant is one protocol version of a model. See [Variants].
 type Variant struct {
-	Name string // "kip-101"
-	Doc  string // what is new in it
-	Ref  string // where that comes from
+	Name string // the name that selects the version, such as "kip-101"
+	Doc  string // what the version changes
+	Ref  string // a reference to the source of the change, such as a KIP
 
-	Of  string            // the variant that it varies; empty in the first family
-	Set map[string]string // what differs from Of; without it, the values that make the variant
+	// Of names the base version that this version modifies. It is empty in the first family.
+	Of string
 
-	Model string // the template that it is, if it is one
+	// Set has the values of constants that define the version. If Of is set, Set needs only the
+	// values that differ from that base version.
+	Set map[string]string
+
+	// Model names the template that implements the version, if it has a template of its own.
+	Model string
 }
 
-// NotApplicable is the value in Set of a constant that has no meaning in a variant.
+// NotApplicable is the value in Variant.Set for a constant that has no meaning in that version.
 const NotApplicable = "n/a"
 
-// Key is the constant whose values are the variants, "" if there is none.
+// Key returns the name of the constant that selects the version. It returns "" if there is no such
+// constant, or if v is nil.
 func (v *Variants) Key() string {
 	if v == nil {
 		return ""
@@ -66,7 +74,7 @@ func (v *Variants) Key() string {
 	return v.Constant
 }
 
-// All lists the variants of every family.
+// All returns the versions of all families, in order. It omits aliases.
 func (v *Variants) All() (all []Variant) {
 	if v == nil {
 		return nil
@@ -77,14 +85,15 @@ func (v *Variants) All() (all []Variant) {
 	return all
 }
 
-// ByName reports that the name of a variant means something by itself, because
-// no values stand for it.
+// ByName reports whether the model must read the version's name itself, because the base of the
+// named version has an empty Set. Otherwise the name is only shorthand for values of other
+// constants.
 func (v *Variants) ByName(name string) bool {
 	i := v.base(name)
 	return i >= 0 && len(v.Families[0].List[i].Set) == 0
 }
 
-// Names lists the names of all variants.
+// Names returns the names of the versions of all families, in order. It omits aliases.
 func (v *Variants) Names() (names []string) {
 	for _, one := range v.All() {
 		names = append(names, one.Name)
@@ -92,7 +101,8 @@ func (v *Variants) Names() (names []string) {
 	return names
 }
 
-// Find finds a variant, and its family, by the name of the variant.
+// Find returns the version with exactly this name, and its family. It reports false if there is
+// none. To accept aliases too, use [Variants.Resolve].
 func (v *Variants) Find(name string) (one Variant, in Family, ok bool) {
 	if v == nil {
 		return one, in, false
@@ -107,7 +117,7 @@ func (v *Variants) Find(name string) (one Variant, in Family, ok bool) {
 	return one, in, false
 }
 
-// Family finds a family by its name.
+// Family returns the family with the given name, and reports whether it exists.
 func (v *Variants) Family(name string) (f Family, ok bool) {
 	if v == nil {
 		return f, false
@@ -131,8 +141,8 @@ func (v *Variants) base(name string) int {
 	return slices.IndexFunc(v.Families[0].List, func(one Variant) bool { return one.Name == name })
 }
 
-// Later are the members of the first family that come after a variant, or
-// after what it varies.
+// Later returns the base versions that come after the named version. For a version outside the
+// first family, it returns those that come after its base.
 func (v *Variants) Later(name string) []Variant {
 	i := v.base(name)
 	if i < 0 {
@@ -141,8 +151,9 @@ func (v *Variants) Later(name string) []Variant {
 	return v.Families[0].List[i+1:]
 }
 
-// Before is what a variant is held against: what it varies or, in the first
-// family, the member before it.
+// Before returns the version with which mc compares the named one. That is its base version or, in
+// the first family, the previous version. Before reports false for the very first version and for
+// an unknown name.
 func (v *Variants) Before(name string) (before string, ok bool) {
 	one, _, found := v.Find(name)
 	i := v.base(name)
@@ -157,8 +168,8 @@ func (v *Variants) Before(name string) (before string, ok bool) {
 	return v.Families[0].List[i-1].Name, true
 }
 
-// Cell is the value of a constant in a variant, or under a name in Also; ok is
-// false if the variant does not say.
+// Cell returns the value that the named version or alias gives to a constant, directly or through
+// its base version. It reports false if the version does not set the constant.
 func (v *Variants) Cell(name, constant string) (value string, ok bool) {
 	one, _, found := v.Find(name)
 	for i := 0; !found && v != nil && i < len(v.Families); i++ {
@@ -173,7 +184,8 @@ func (v *Variants) Cell(name, constant string) (value string, ok bool) {
 	return value, ok
 }
 
-// Table are those of a list of constants that the variants differ in.
+// Table returns the constants in list that at least one version sets. These are the constants in
+// which the versions can differ.
 func (v *Variants) Table(list []Constant) (table []Constant) {
 	for _, c := range list {
 		if v.sets(c.Name) {
@@ -198,16 +210,15 @@ func (v *Variants) sets(constant string) bool {
 	return false
 }
 
-// Change is a constant with its value in a variant and in what that is held
-// against.
+// Change is a constant whose value differs between a version and its predecessor.
+// [Variants.Changes] returns it.
 type Change struct {
-	Constant
-	Now, Was string
+	Constant        // the constant that changes
+	Now, Was string // its values in the version and in the predecessor
 }
 
-// Changes are what a variant changes in the one that it is held against. That
-// a switch begins to have a meaning and is off, or was off and has none any
-// more, is no change.
+// Changes returns the constants in list whose values differ between the named version and its
+// predecessor; see [Variants.Before]. It treats [NotApplicable] and "off" as the same value.
 func (v *Variants) Changes(name string, list []Constant) (out []Change) {
 	before, ok := v.Before(name)
 	if !ok {
@@ -228,9 +239,9 @@ func (v *Variants) Changes(name string, list []Constant) (out []Change) {
 	return out
 }
 
-// Over makes a template's Constants of a list: the constant that names the
-// variant, then the list with the values of that variant as defaults. A run
-// that names no variant is the last of the first family.
+// Over returns a function for Template.Constants. That function returns the constant that selects
+// the version, followed by list, with the defaults of the selected version. The default version is
+// the last of the first family.
 func (v *Variants) Over(list ...Constant) func(set map[string]string) ([]Constant, error) {
 	first := v.Families[0]
 	return func(set map[string]string) ([]Constant, error) {

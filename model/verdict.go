@@ -2,33 +2,56 @@ package model
 
 import "slices"
 
-// Verdict is what can be said of a property, or of all that were asked. The
-// words are those of results, specs and traces.
+// Verdict is the result of checking one property, or of a whole check. Its value is the word that
+// specs, traces and JSON results use.
 type Verdict string
 
 const (
-	Holds             Verdict = "holds"               // every reachable state was visited, nothing was cut
-	HoldsWithinBounds Verdict = "holds-within-bounds" // nothing found, but something was cut
-	Violated          Verdict = "violated"            // with a shortest trace; a lasso with a shortest stem
-	Vacuous           Verdict = "vacuous"             // holds, but its premise was never true
-	Inconclusive      Verdict = "inconclusive"        // stopped before anything can be said
-	Reached           Verdict = "reachable"           // a goal, with a shortest trace to it
-	Unreachable       Verdict = "unreachable"         // a goal that no reachable state meets
+	// Holds means that a complete search, or a theorem, shows that no trace violates the property.
+	Holds Verdict = "holds"
+
+	// HoldsWithinBounds means that the search found no violation, but excluded some states, for
+	// example through a state constraint.
+	HoldsWithinBounds Verdict = "holds-within-bounds"
+
+	// Violated means that the search found a counterexample. Breadth-first search finds a shortest
+	// trace, or a lasso with a shortest prefix.
+	Violated Verdict = "violated"
+
+	// Vacuous means that the check could not have failed, for example because the property's
+	// premise was never true.
+	Vacuous Verdict = "vacuous"
+
+	// Inconclusive means that the search stopped before it decided the property, for example at a
+	// limit.
+	Inconclusive Verdict = "inconclusive"
+
+	// Reached means that the search found a trace to a goal. Breadth-first search finds a shortest
+	// one.
+	Reached Verdict = "reachable"
+
+	// Unreachable means that no reachable state satisfies a goal.
+	Unreachable Verdict = "unreachable"
 )
 
-// HasTrace reports whether the verdict is shown by a run.
+// HasTrace reports whether the verdict comes with a trace, as [Violated] and [Reached] do.
 func (v Verdict) HasTrace() bool { return v == Violated || v == Reached }
 
-// Expectable lists the verdicts that one can sensibly expect of a property, in
-// the order in which messages name them.
+// Expectable returns the verdicts that a spec may expect of a property: all except [Inconclusive].
+// They are in the order in which messages list them.
 func Expectable() []Verdict {
 	return []Verdict{Holds, HoldsWithinBounds, Violated, Reached, Unreachable, Vacuous}
 }
 
-// OverallVerdict is the verdict on a run: the worst of its properties. Holds is said
-// only of claims, and only if one of them was put to the test: of goals alone
-// it is that they are reachable, of premises that were never true vacuous.
-// Without properties it says whether all was explored.
+// OverallVerdict combines the verdicts of the properties into the verdict of a whole check. The
+// argument exhaustive says whether the search visited every reachable state. The result is the
+// first of these that applies:
+//
+//   - Violated, Unreachable or Inconclusive, in this order, if any property has that verdict.
+//   - Reached, if there are properties and all of them are reached goals.
+//   - HoldsWithinBounds, if any property has that verdict or the search was not exhaustive.
+//   - Vacuous, if some property is vacuous and all others are vacuous or reached goals.
+//   - Holds.
 func OverallVerdict(properties []Verdict, exhaustive bool) Verdict {
 	for _, worst := range []Verdict{Violated, Unreachable, Inconclusive} {
 		if slices.Contains(properties, worst) {
@@ -50,19 +73,19 @@ func OverallVerdict(properties []Verdict, exhaustive bool) Verdict {
 	return Holds
 }
 
-// Impact is a kind of consequence that a broken claim, or a goal that is
-// reached, has for those whom the system serves.
+// Impact is a consequence that a violated property, or a reached goal, has for the system's users.
+// Property.Impact refers to it by name, and mc ranks findings by it.
 type Impact struct {
-	Name string // as a noun: "acknowledged record lost"
-	Doc  string // who notices what
+	Name string // a noun phrase, such as "acknowledged record lost"
+	Doc  string // which users notice it, and what they see
 }
 
-// Impacts are the kinds of consequences that a system can have, the worst
-// first. The last is none: only the inside of the system is not as claimed.
+// Impacts lists the consequences that violations can have in one system, worst first. The last
+// entry stands for a violation that is internal, so that users notice nothing.
 type Impacts []Impact
 
-// Rank is the place of an impact, 0 for the worst. Whatever is not among them
-// ranks behind all.
+// Rank returns the index of the named impact, so 0 is the worst. It returns len(l) for an unknown
+// name.
 func (l Impacts) Rank(name string) int {
 	if i := slices.IndexFunc(l, func(one Impact) bool { return one.Name == name }); i >= 0 {
 		return i
@@ -70,7 +93,7 @@ func (l Impacts) Rank(name string) int {
 	return len(l)
 }
 
-// Worst is the worst of some impacts, empty if there are none.
+// Worst returns the worst of the named impacts, or "" if there are no names.
 func (l Impacts) Worst(names ...string) (worst string) {
 	for i, name := range names {
 		if i == 0 || l.Rank(name) < l.Rank(worst) {
@@ -80,7 +103,7 @@ func (l Impacts) Worst(names ...string) (worst string) {
 	return worst
 }
 
-// Names are the names of the impacts, the worst first.
+// Names returns the names of the impacts, worst first.
 func (l Impacts) Names() []string {
 	names := make([]string, len(l))
 	for i := range l {

@@ -10,19 +10,27 @@ import (
 	"mc/internal/base/program"
 )
 
-// ResolvedVariant is the variant that a name stands for.
+// ResolvedVariant is the protocol version that a user's name for it stands for. [Variants.Resolve]
+// returns it.
 type ResolvedVariant struct {
-	Name string            // of a variant
-	Set  map[string]string // what differs from it all the same
-	Said string            // "modeled as 3.7"; empty if the name is the variant's own
+	// Name is the name of the listed version.
+	Name string
+
+	// Set has the constants to set in addition, if the user's name differs from that version.
+	Set map[string]string
+
+	// Said explains the mapping to the user, as in "modeled as 3.7". It is empty if the user gave
+	// the version's own name.
+	Said string
 
 	// Brief is Said without the pointer to mc explain and without the version's description.
 	Brief string
 }
 
-// Resolve finds the variant that a name stands for: one of that name, one that
-// it is another name of, or, of a family whose names are versions, the one that
-// a version goes by: the latest earlier patch of its branch, or the newest if it is newer than all.
+// Resolve returns the protocol version that a name stands for. The name may be that of a version,
+// or an alias from Family.Also. If a family has version numbers, an unlisted number stands for the
+// latest earlier patch release of its branch. A number that is newer than all others stands for the
+// newest version. For any other name, Resolve returns an error.
 func (v *Variants) Resolve(name string) (ResolvedVariant, error) {
 	if _, _, ok := v.Find(name); ok {
 		return ResolvedVariant{Name: name}, nil

@@ -8,56 +8,58 @@ import (
 	"unsafe"
 )
 
-// View is a state laid out for people: named lanes (a broker, the
-// controller, the clients) with fields, and a replicated log where a lane has
-// one. Traces, diffs and pictures are made from it.
+// View is a state laid out for display. It has one [Lane] for each participant, such as a broker,
+// the controller or the clients. mc builds the states, differences and diagrams of a trace from
+// views. Model.View returns one.
 type View struct {
+	// Lanes has the participants, in the order of display.
 	Lanes []Lane `json:"lanes"`
 
-	// Picture is the whole state drawn in lines of text: a board, a ring. It is
-	// shown beside the lanes, and programs read nothing from it.
+	// Picture optionally draws the whole state in lines of text, such as a board or a ring. mc
+	// shows it beside the lanes, and never parses it.
 	Picture []string `json:"picture,omitempty"`
 }
 
-// Lane is one participant of the system in one state.
+// Lane is the part of a [View] that shows one participant of the system, such as a broker.
 type Lane struct {
-	Name   string  `json:"name"`
-	Badge  string  `json:"badge,omitempty"` // "leader e1", "down"; empty if there is nothing to say
-	Off    bool    `json:"off,omitempty"`   // the participant is not running
-	Log    *Log    `json:"log,omitempty"`   // nil if the lane keeps none
-	Fields []Field `json:"fields,omitempty"`
+	Name   string  `json:"name"`             // the participant's name, such as "b1"
+	Badge  string  `json:"badge,omitempty"`  // an optional status, such as "leader e1" or "down"
+	Off    bool    `json:"off,omitempty"`    // whether the participant has stopped running
+	Log    *Log    `json:"log,omitempty"`    // its replicated log, or nil if it has none
+	Fields []Field `json:"fields,omitempty"` // its other variables
 }
 
-// Log is a replica's log: cells from offset 0, with the high watermark as a
-// mark before cell HighWatermark (0..len(Cells)).
+// Log is a replica's log in a [Lane]. Diagrams draw it as a row of records, with a mark for the
+// high watermark.
 type Log struct {
-	Cells         []Cell `json:"cells,omitempty"`
-	HighWatermark int    `json:"hw"`
-	Capacity      int    `json:"capacity,omitempty"` // cells to leave room for in a picture
+	Cells         []Cell `json:"cells,omitempty"`    // the records, from offset 0
+	HighWatermark int    `json:"hw"`                 // the offset before which the mark stands, from 0 to len(Cells)
+	Capacity      int    `json:"capacity,omitempty"` // the number of records for which a diagram leaves room
 }
 
-// Cell is one record: what it holds and the epoch it was written in. One without a text
-// is the place of a record that was deleted from the beginning of its log.
+// Cell is one record of a [Log]. A cell with an empty Text marks the offset of a record that was
+// deleted from the beginning of the log.
 type Cell struct {
-	Text  string `json:"text"`
-	Epoch int    `json:"epoch"`
+	Text  string `json:"text"`  // the record's value, such as "r1"
+	Epoch int    `json:"epoch"` // the leader epoch in which the record was written
 }
 
-// Field is a named value, already worded ("ISR", "{b1, b2}").
+// Field is one variable of a [Lane], formatted for display.
 type Field struct {
-	Name  string    `json:"name"`
-	Value string    `json:"value"`
-	Kind  FieldKind `json:"kind,omitempty"`
+	Name  string    `json:"name"`           // the label, such as "ISR"
+	Value string    `json:"value"`          // the value as text, such as "{b1, b2}"
+	Kind  FieldKind `json:"kind,omitempty"` // how programs may interpret Value; usually empty
 }
 
-// FieldKind tells programs what a field says; most fields are for people only.
+// FieldKind tells programs how to interpret the value of a [Field]. Most fields are only for people
+// to read, and have the empty kind.
 type FieldKind string
 
-// Acknowledged is a list of the records whose producers were told that they
-// are written: "{r1, r2}", or "none".
+// Acknowledged marks a field that lists the records whose producers have received an
+// acknowledgment. Its value has the form "{r1, r2}", or is "none".
 const Acknowledged FieldKind = "acknowledged"
 
-// TLAValue is a value in TLA+ syntax.
+// TLAValue marks a field whose value is in TLA+ syntax.
 const TLAValue FieldKind = "tla"
 
 // acked is the name by which files that are older than kinds know a field of
@@ -68,7 +70,9 @@ const (
 	other = FieldKind("other")
 )
 
-// MarshalJSON writes the kind of a field, unless its name says it.
+// MarshalJSON encodes the field as trace files store it. In those files, the name "acked" implies
+// the kind [Acknowledged]. For a field with that name, MarshalJSON omits that kind, and writes an
+// empty kind as "other".
 func (f Field) MarshalJSON() ([]byte, error) {
 	switch {
 	case f.Name == acked && f.Kind == Acknowledged:
@@ -84,7 +88,7 @@ func (f Field) MarshalJSON() ([]byte, error) {
 	return bytes.TrimSuffix(out.Bytes(), []byte("\n")), err
 }
 
-// UnmarshalJSON reads a field, and its kind where only the name says it.
+// UnmarshalJSON decodes the form that [Field.MarshalJSON] writes. An unknown key is an error.
 func (f *Field) UnmarshalJSON(text []byte) error {
 	type field Field
 	d := json.NewDecoder(bytes.NewReader(text))
@@ -101,8 +105,8 @@ func (f *Field) UnmarshalJSON(text []byte) error {
 	return nil
 }
 
-// Describe lays out s by the model's View, or field by field if it has none or
-// if that is a picture only.
+// Describe lays out s for display, by calling m.View. If m.View is nil, or returns only a picture,
+// the result has one lane with the fields of S.
 func (m *Model[S]) Describe(s *S) View {
 	return describe(unsafe.Pointer(m), m.Layout(), unsafe.Pointer(s))
 }
@@ -134,43 +138,53 @@ func fieldsOf(v reflect.Value) Lane {
 	return lane
 }
 
-// Turn is what a step means for the course of a run: "b3 is elected in epoch 1". Long
-// runs are told in chapters made of them, and why a run came to harm by those that are
-// causes.
+// Turn is an important event in a step, such as "b3 is elected in epoch 1". A rule reports such
+// events in Story.Turns. mc uses them to divide a long trace into chapters, and to explain what
+// caused a violation.
 type Turn struct {
-	Kind  TurnKind
-	Words string // a clause without an end: it stands in headings and beside others
+	// Kind classifies the event.
+	Kind TurnKind
 
-	// Cause goes on with the clause, where harm that comes later may be due to it: ",
-	// though it lacks r1". In a model with an ISR, that of an Election or a Commit only gives its reason.
+	// Words describes the event in a clause without final punctuation, because mc uses the clause
+	// in headings and lists.
+	Words string
+
+	// Cause continues that clause if the event may cause a later violation, as in ", though it
+	// lacks r1". In a model with an ISR, the Cause of an [Election] or a [Commit] only gives the
+	// reason for the event.
 	Cause string
 
-	// ToWatermark marks a Truncation in which a replica truncates its log to its own high watermark.
+	// ToWatermark marks a [Truncation] in which a replica truncates its log to its own high
+	// watermark.
 	ToWatermark bool
 }
 
-// TurnKind is a kind of turning point. Models of other systems have those that they
-// have; a kind tells programs where a chapter begins.
+// TurnKind classifies a [Turn], which is an important event in a trace. A model uses only the kinds
+// that apply to its system.
 type TurnKind string
 
-// The kinds of turns.
+// These are the kinds of important events.
 const (
-	Election     TurnKind = "election" // who is to lead changes: a chapter begins
-	MissedUpdate TurnKind = "missed"   // somebody acts without having learned of something
-	StaleBelief  TurnKind = "belief"   // somebody goes by what is not true any more
-	Commit       TurnKind = "commit"   // what counts from now on
-	Truncation   TurnKind = "cut"      // something is given up as the protocol has it
-	Loss         TurnKind = "loss"     // something is gone that nobody gave up
-	Failure      TurnKind = "failure"  // something stops, or cannot be reached
+	Election     TurnKind = "election" // the leader changes, which begins a chapter of the trace
+	MissedUpdate TurnKind = "missed"   // a node acts without having received an update
+	StaleBelief  TurnKind = "belief"   // a node relies on information that is no longer true
+	Commit       TurnKind = "commit"   // data becomes committed
+	Truncation   TurnKind = "cut"      // a node deletes data because the protocol says so
+	Loss         TurnKind = "loss"     // a node loses data, as in a power failure
+	Failure      TurnKind = "failure"  // a node stops or becomes unreachable
 )
 
-// Held is what a step did not bring about, and why: "the high watermark of b1 stays at 0:
-// one of two required replicas is in the ISR". It is told once, until something else
-// is to be said of the same thing.
+// Held explains why a step left a value unchanged, as in "the high watermark of b1 stays at 0: one
+// of two required replicas is in the ISR". A rule reports it in Story.Held. A trace prints the
+// explanation once, and prints another about the same value only if it differs.
 type Held struct {
-	About string // what stays as it is: "the high watermark of b1"
-	Words string // a sentence, with its end
+	About string // the unchanged value, such as "the high watermark of b1"
+	Words string // the explanation, as a sentence with final punctuation
 }
 
-// Names are the members of a set.
+// Names lists the members of a set, for exporting a state as JSON.
+//
+// A type in a state can define its exported form with a method Named() any. The method returns
+// Names for a set, a map[int]int, a string, an int, or a list or struct of these. A number that has
+// only a String method is exported as that string.
 type Names []string

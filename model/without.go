@@ -7,12 +7,12 @@ import (
 	"unsafe"
 )
 
-// Without returns a copy of m that lacks the named rules, or single instances
-// of them. A name is a rule ("Elect") or an action as Text renders it
-// ("LossyCrash b1"); where a single one is left out there is no symmetry.
+// Without returns a copy of m in which the named actions are disabled. A name is a whole rule
+// ("Elect"), or one instance of a rule as [Model.Text] prints it ("LossyCrash b1"). If a name is a
+// single instance, the copy has no symmetry reduction. An unknown name is an error.
 //
-// If m has Claims, Without rebuilds the properties that came from it. A property
-// that the caller added, replaced or removed stays that way.
+// If m.Claims is set, Without rebuilds the properties that came from it. A property that the caller
+// added, replaced or removed stays that way.
 func (m *Model[S]) Without(names ...string) (*Model[S], error) {
 	out, err := without(unsafe.Pointer(m), names)
 	return (*Model[S])(out), err

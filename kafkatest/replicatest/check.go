@@ -16,10 +16,13 @@ const (
 	maxFailures  = 8
 )
 
-// Check runs the code under faults, and fails the test if it violates a property. A pass logs its bounds.
+// Check runs the nodes of config.New as a simulated cluster with faults. It fails the test if they
+// violate a guarantee, for example by losing a committed record. If the test passes, Check logs
+// what it covered.
 //
-// A failure is shortened, printed, and saved under testdata/mc. Saved failures run first from then on.
-// If the environment variable MC_STEPS has steps, as in a failure's rerun command, only those steps run.
+// Check shortens a failing trace, prints it, and saves it under testdata/mc. Later checks run the
+// saved traces first. If the environment variable MC_STEPS has steps, as in a failure's rerun
+// command, only those steps run.
 func Check(t testing.TB, config Config) {
 	t.Helper()
 	if report, passes := check(t.Name(), config); passes {

@@ -13,30 +13,33 @@ const (
 	defaultWalks = 3000
 )
 
-// Config describes the code and the faults that it must survive. Only New is required.
+// Config describes the code that [Check] tests, and the faults that the code must survive. Only New
+// is required.
 //
-// In every run, sessions can expire, followers can lag, an operator can request elections, and fetch responses can be lost.
+// A run is one sequence of events on a new cluster. In every run, sessions can expire, followers
+// can lag, an operator can request elections, and fetch responses can be lost.
 type Config struct {
-	// New returns a node of a healthy cluster with empty logs: every broker is in the ISR, and one is the leader.
-	// For the controller, it must call [Env.Publish]. Each broker gets that metadata before the first step.
+	// New returns a node of a healthy cluster with empty logs: every broker is in the ISR, and one
+	// is the leader. For the controller, it must call [Env.Publish]. Each broker gets that metadata
+	// before the first step.
 	New func(*Env) Node
 
 	// Brokers is the number of replicas, from 2 to 5. The default is 3.
 	Brokers int
 
-	// MinISR has the values of [Env.MinISR] to check. The default is 2 and 1.
-	// Crashes and power failures occur only in runs that start with the first value.
+	// MinISR lists the values of min.insync.replicas to check; see [Env.MinISR]. The default is 2
+	// and 1. Crashes and power failures occur only in runs that start with the first value.
 	MinISR []int
 
-	// MinISRChanges is the number of [SetMinISR] events in a run, each with another value of MinISR.
-	// A run with such an event has no power failure.
+	// MinISRChanges is the maximum number of [SetMinISR] events in a run. Each event selects
+	// another value of MinISR. A run with such an event has no power failure.
 	MinISRChanges int
 
-	// Crashes is the number of process crashes in a run without a power failure.
+	// Crashes is the maximum number of process crashes in a run without a power failure.
 	Crashes int
 
-	// PowerFailures limits the total of power failures and crashes in a run that has a power failure.
-	// Kafka's ELR survives one less than min ISR.
+	// PowerFailures limits the total of power failures and crashes in a run that has a power
+	// failure. With eligible leader replicas, Kafka survives a total of min ISR minus 1.
 	PowerFailures int
 
 	// FlushesEveryWrite says that a power failure loses no record. Power failures still occur.
@@ -50,35 +53,42 @@ type Config struct {
 	// NoControllerTimeouts says that a call to the controller and its response are never lost.
 	NoControllerTimeouts bool
 
-	// Skip names the properties that the design does not promise, such as "every-hw-within-running-isr".
+	// Skip names the properties that the design does not promise, such as
+	// "every-hw-within-running-isr".
 	Skip []string
 
-	// Traces are files with traces of either Kafka model. They run before the built-in traces.
+	// Traces lists files with traces of mc's Kafka model, in Go or in TLA+. Check runs their events
+	// on your nodes before the built-in traces.
 	Traces []string
 
 	// Walks is the number of random walks with the first min ISR. Each other value gets a quarter
 	// as many. The default is 3,000.
 	Walks int
 
-	// Seed selects the random walks.
+	// Seed is the seed of the random walks. The same seed gives the same walks.
 	Seed uint64
 
-	// Bounds are those of the exhaustive search, which must then finish. The default is one record
-	// and one fault, or two records and no fault with more than three brokers. If the default
-	// needs more than 400,000 states, the search has one record and no fault.
+	// Bounds sets the size of the exhaustive search, which must then finish. The default is one
+	// record and one fault, or two records and no fault with more than three brokers. If the
+	// default needs more than 400,000 states, the search has one record and no fault.
 	Bounds Bounds
 
-	// NoExhaustiveSearch leaves only the traces and the walks, which need no fingerprint.
+	// NoExhaustiveSearch turns the exhaustive search off, so that only the traces and the random
+	// walks run. They do not compare the states of nodes, so they need no [Fingerprinter].
 	NoExhaustiveSearch bool
 }
 
-// Bounds limit each run of the exhaustive search.
+// Bounds limits the number of writes and faults in each run of the exhaustive search.
 type Bounds struct {
-	Records int // writes, at most 8
-	Faults  int // expired sessions, lag timeouts, requested elections, changes of min ISR, late or lost messages, timeouts, crashes and power failures
+	// Records is the maximum number of writes, up to 8.
+	Records int
+
+	// Faults is the maximum total of expired sessions, lag timeouts, requested elections, changes
+	// of min ISR, late or lost messages, timeouts, crashes and power failures.
+	Faults int
 }
 
-// String describes the bounds in words.
+// String describes the bounds in words, such as "1 record and 1 fault".
 func (b Bounds) String() string {
 	return english.Count(b.Records, "record") + " and " + english.Count(b.Faults, "fault")
 }

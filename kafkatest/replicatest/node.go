@@ -5,7 +5,7 @@ import (
 	"os"
 )
 
-// ID names a node. The brokers are 1 to [Env.Brokers].
+// ID identifies a node. The brokers are 1 to [Env.Brokers], and the [Controller] is 0.
 type ID uint8
 
 const (
@@ -23,10 +23,11 @@ func (id ID) String() string {
 	return fmt.Sprintf("b%d", uint8(id))
 }
 
-// Node is one broker or the controller of a partition.
+// Node is the interface that your code implements for one broker, or for the controller of a
+// partition. [Check] sends each node events, and reads its state to check the guarantees.
 //
-// Nodes must share no memory, and the same events must always have the same effects.
-// If a node is an [io.Closer], it is closed when its run ends, even if it has crashed.
+// Nodes must share no memory, and the same events must always have the same effects. If a node is
+// an [io.Closer], Check closes it when its run ends, even if it has crashed.
 type Node interface {
 	// Handle processes an event completely. To refuse an event, do nothing.
 	Handle(Event)
@@ -34,23 +35,26 @@ type Node interface {
 	State() State
 }
 
-// Fingerprinter is a node that tells the exhaustive search which of its states are equal.
+// Fingerprinter is an optional interface of a [Node]. It tells the exhaustive search which states
+// of the node are equal.
 //
-// By default, the search compares everything that a node's fields reach, except functions, channels,
-// the [Env] and fields with the tag `mc:"-"`. A node with state elsewhere, such as in files, needs this
-// method or [Config.NoExhaustiveSearch].
+// By default, the search compares everything that a node's fields reach, except functions,
+// channels, the [Env] and fields with the tag `mc:"-"`. A node with state elsewhere, such as in
+// files, needs this method or [Config.NoExhaustiveSearch].
 type Fingerprinter interface {
-	// Fingerprint returns a value with all data that affects the node's behavior.
-	// The search compares that value as it would the node. It also asks a broker that has crashed.
+	// Fingerprint returns a value with all data that affects the node's behavior. The search
+	// compares that value as it would the node. The search also calls Fingerprint on a broker that
+	// has crashed.
 	Fingerprint() any
 }
 
-// State is the part of a node's state on which the guarantees are checked.
+// State is the part of a node's state on which [Check] checks the guarantees. [Node.State] returns
+// it.
 type State struct {
 	Leader ID  // the leader as this node knows it, or NoLeader
 	Epoch  int // the leader epoch as this node knows it
 
-	ISR []ID // only for the controller
+	ISR []ID // the in-sync replicas; only the controller sets this field
 
 	// The other fields are only for a broker.
 	Log      []Record // from offset 0, including unflushed records
@@ -58,59 +62,71 @@ type State struct {
 	Readable []string // the values that a consumer can read from this broker, from offset 0
 }
 
-// Record is an entry of a log. An entry whose Value came from no [Produce] event is a control record.
+// Record is an entry of a broker's log. An entry whose Value came from no [Produce] event is a
+// control record.
 type Record struct {
-	Epoch int // of the leader that first wrote the record
-	Value string
+	Epoch int    // the epoch of the leader that first wrote the record
+	Value string // the Value of the Produce event
 }
 
-// Event is one of the following types.
+// Event is an input that [Check] passes to [Node.Handle]. It has one of the following types.
 //
-//   - A broker gets [Produce], [Fetch], [Lag], [Tick], [Metadata], [Request], [Response], [Timeout], [Crash] and [Restart].
+//   - A broker gets [Produce], [Fetch], [Lag], [Tick], [Metadata], [Request], [Response],
+//     [Timeout], [Crash] and [Restart].
 //   - The controller gets [Request], [Expire], [Reconnect], [Elect] and [SetMinISR].
 type Event interface{ isEvent() }
 
-// Produce is a write with acks=all. Any broker can get it. Call [Env.Ack] now, later or never.
+// Produce is the event of a producer that writes Value with acks=all. Any broker can get it, even
+// one that is not the leader. The broker may call [Env.Ack] now, later or never.
 type Produce struct{ Value string }
 
-// Fetch tells a follower to call its leader. An earlier call that is still unanswered has timed out.
+// Fetch is the event that tells a follower to fetch from its leader, with [Env.Call]. If an earlier
+// call still has no response, that call has timed out.
 type Fetch struct{}
 
-// Lag tells a leader that followers have not caught up for too long. They may be outside the ISR already.
+// Lag is the event that tells a leader that Followers have not caught up for too long, so that it
+// may remove them from the ISR. They may be outside the ISR already.
 type Lag struct{ Followers []ID }
 
 // Tick tells a broker to do its periodic work, such as a flush or a checkpoint.
 type Tick struct{}
 
-// Metadata has the last message that the controller has published. It may repeat what the broker knows.
+// Metadata is the event that gives a broker the last Message that the controller passed to
+// [Env.Publish]. The broker may have received the same message before.
 type Metadata struct{ Message any }
 
-// Request is a broker's call. Respond with [Env.Reply], before Handle returns.
+// Request is the event that delivers a broker's [Env.Call] to the called node. To respond, call
+// [Env.Reply] before Handle returns.
 type Request struct {
-	From    ID
-	Message any
+	From    ID  // the broker that made the call
+	Message any // the message of the call
 }
 
-// Response is the reply to a call. The broker's leader or epoch may have changed since that call.
+// Response is the event that delivers an [Env.Reply] to the broker that made the call. The broker's
+// leader or epoch may have changed since that call.
 type Response struct {
-	From    ID
-	Message any
+	From    ID  // the node that replied
+	Message any // the message of the reply
 	Request any // the message of the call
 }
 
-// Timeout says that a call to the controller gets no response. The controller may have applied it.
+// Timeout is the event that tells a broker that its call to the controller will get no response.
+// Request is the message of that call. The controller may have applied the call.
 type Timeout struct{ Request any }
 
-// Crash stops a broker, which must forget everything that is not on its disk.
+// Crash is the event that stops a broker. The broker must forget everything that is not on its
+// disk.
 type Crash struct {
-	// PowerFailure says that unflushed data is lost too. The log then keeps
-	// its first Keep entries, or its flushed entries if those are more.
+	// PowerFailure reports that the broker loses unflushed data too.
 	PowerFailure bool
-	Keep         int
+
+	// Keep is the number of log entries that survive a power failure. If the broker has flushed
+	// more entries, it keeps all the flushed ones.
+	Keep int
 }
 
-// Restart starts a broker after a crash. A call to the controller, such as a registration,
-// gets its response in the same step. Metadata follows later.
+// Restart is the event that starts a broker after a [Crash]. If the broker calls the controller,
+// for example to register, it gets the response in the same step. [Metadata] follows later.
 type Restart struct{}
 
 // Expire tells the controller that a broker's session has expired. The broker may still be running.
@@ -120,11 +136,13 @@ type Expire struct{ Broker ID }
 // The broker has not crashed.
 type Reconnect struct{ Broker ID }
 
-// Elect tells the controller that an operator wants a broker to lead. The broker may be ineligible.
+// Elect tells the controller that an operator wants Broker to become the leader. That broker may be
+// ineligible.
 type Elect struct{ Broker ID }
 
-// SetMinISR tells the controller that an operator has changed min.insync.replicas. It needs [Config.MinISRChanges].
-// The controller must publish the value, because the brokers get no such event, and [Env.MinISR] does not change.
+// SetMinISR tells the controller that an operator has changed min.insync.replicas. It needs
+// [Config.MinISRChanges]. The controller must publish the value, because the brokers get no such
+// event, and [Env.MinISR] does not change.
 type SetMinISR struct{ Value int }
 
 func (Produce) isEvent()   {}
@@ -147,7 +165,7 @@ func (SetMinISR) isEvent() {}
 //
 // A message can be any value without functions or channels. The receiver gets a deep copy.
 type Env struct {
-	ID      ID  // of this node
+	ID      ID  // the ID of this node
 	Brokers int // the number of brokers
 	MinISR  int // min.insync.replicas at the start of the run
 
@@ -157,7 +175,9 @@ type Env struct {
 	dir     string
 }
 
-// Call sends a request from a broker to another broker or to the [Controller].
+// Call sends a message from a broker to another broker or to the [Controller]. The receiver gets a
+// [Request] event, and its reply arrives as a [Response] event. The network may delay or lose
+// either.
 func (e *Env) Call(to ID, message any) {
 	if e.ID == Controller || to == e.ID || int(to) > e.Brokers {
 		stop("%v calls %v, but only a broker can call, and only the controller or another of the %d brokers", e.ID, to, e.Brokers)
@@ -165,7 +185,8 @@ func (e *Env) Call(to ID, message any) {
 	e.outcome.calls = append(e.outcome.calls, call{from: e.ID, to: to, request: e.store.addMessage(message)})
 }
 
-// Reply responds to the current [Request].
+// Reply responds to the [Request] that the node is handling. The caller gets the message in a
+// [Response] event.
 func (e *Env) Reply(message any) {
 	if e.input.kind != requestEvent {
 		stop("%v calls Env.Reply outside a Request event; respond at once, or not at all", e.ID)
@@ -182,14 +203,17 @@ func (e *Env) Publish(message any) {
 	e.outcome.published = e.store.addMessage(message)
 }
 
-// Ack acknowledges the write of a value to its producer. A repeated call has no effect.
+// Ack tells the producer that the write of a [Produce] event with this value has succeeded. A
+// repeated call has no effect.
 func (e *Env) Ack(value string) { e.outcome.acked |= valueSetOf(value) }
 
-// PreferredLeader returns the broker that the controller should choose if the current event causes an
-// election that this broker may win. It is often NoLeader. A controller with a fixed order can ignore it.
+// PreferredLeader lets [Check] vary the outcome of elections. It returns the broker that the
+// controller should choose, if the current event causes an election that this broker may win. The
+// result is often [NoLeader]. A controller that elects in a fixed order can ignore it.
 func (e *Env) PreferredLeader() ID { return e.input.preferred }
 
-// Dir returns a directory for this node's files. It starts empty, survives crashes, and is removed when the run ends.
+// Dir returns a directory for this node's files. It starts empty, survives crashes, and is removed
+// when the run ends.
 func (e *Env) Dir() string {
 	if e.dir == "" {
 		dir, err := os.MkdirTemp("", "replicatest")

@@ -1,12 +1,12 @@
-// Package evidence is how a recording of a real system is told to the search that holds it
-// against a model:
+// Package evidence represents the logs of a real system for trace validation, in which mc validate
+// searches for a trace of the model that explains those logs. To validate the logs of your own
+// system, write a [Reader] that parses them into a [Recording], and pass it to run.OfRecorded.
 //
-//	r := &evidence.Recording[State]{Streams: []string{"controller", "b1"}, Lines: lines, Ways: ways, ...}
-//	outcome, err := tracecheck.FindSystem(ctx, m, start, r, tracecheck.Options{})
+// A recording consists of log lines, and each [Line] belongs to a stream, such as the log of one
+// node. Within a stream, the lines are in the order of the events. Between streams, only timestamps
+// give an order, and a line may have been written some time after its event.
 //
-// A recording is lines, each in a stream. Within a stream the order of the lines is the order
-// of what happened; between streams only times are known, and a line may be written some time
-// after what it tells of. Which step shows which lines is the model's affair (Ways): a line
-// that a step would have shown and that is not there says that the step was not taken. What a
-// system does unseen, the search puts in by itself.
+// The function Recording.Ways says which lines each step of the model would write. If those lines
+// are not next in their streams, the system did not take that step. The search itself inserts the
+// steps that write no line.
 package evidence

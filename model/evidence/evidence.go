@@ -4,15 +4,16 @@ import (
 	"mc/model"
 )
 
-// Any stands in a fact for a number that was not seen.
+// Any is a wildcard in a [Fact]. It stands for an unknown number, and matches every number.
 const Any = -1 << 31
 
-// Fact is what one line says, as numbers: the first is its kind, which with the stream
-// says what the others are. Facts are held against each other number by number.
+// Fact is the content of one log line, encoded as numbers. The first number is the kind of event.
+// That kind and the line's stream determine the meaning of the other numbers. The [Reader] chooses
+// the encoding.
 type Fact [10]int32
 
-// Says reports whether a fact that was seen can be one that a step shows: the two are
-// equal wherever neither has Any.
+// Says reports whether the fact f of a log line matches the fact shown, which a step would write.
+// The two must be equal in every position in which neither has [Any].
 func (f *Fact) Says(shown *Fact) bool {
 	for i := range f {
 		if f[i] != shown[i] && f[i] != Any && shown[i] != Any {
@@ -22,89 +23,118 @@ func (f *Fact) Says(shown *Fact) bool {
 	return true
 }
 
-// Line is something that was seen.
+// Line is one parsed log line of a [Recording].
 type Line struct {
-	File   string // that it stands in, below the folder of the recording
-	Number int    // in the file, from 1
-	At     int64  // when it was written, in milliseconds of some clock that all files share
-	After  int64  // no earlier than this did what it tells of happen; 0 if nothing is known
-	Stream int    // lines of one stream were written in the order in which things happened
-	Fact   Fact
-	Text   string
-	Calm   bool // if it has no news where it is the first line left, it will have none a little later
-	Look   bool // it tells how things are and not what happens: it is told as soon as they are so
+	File   string // the path of its file, relative to the recording's directory
+	Number int    // its line number in that file, from 1
+	At     int64  // when it was written, in milliseconds on a clock that all files share
+	After  int64  // the earliest possible time of its event, or 0 if that is unknown
+	Stream int    // the index of its stream in Recording.Streams
+	Fact   Fact   // its content as numbers
+	Text   string // its original text, for reports
+
+	// Calm speeds up the search. It declares that if the line is redundant (see Recording.Stale)
+	// when it is the earliest unmatched line, it is also redundant shortly afterwards. The search
+	// then skips the line at once, and does not try to match it later.
+	Calm bool
+
+	// Look marks a line that reports a state rather than an event, such as a periodic status. The
+	// search consumes the line as soon as Recording.Stale accepts it.
+	Look bool
 }
 
-// ExpectedLine is what a step shows in one stream: its next line.
+// ExpectedLine is a log line that a step of the model would write. It must match the next unmatched
+// [Line] of its stream.
 type ExpectedLine struct {
-	Stream int
-	Fact   Fact
-	Peek   bool // the line is left for a later step
-	Soon   bool // the step brings about only what a later line of the stream tells: nothing else need be tried before it
+	Stream int  // the index of the stream in Recording.Streams
+	Fact   Fact // the content that the line must have
+
+	// Peek requires the line to match, but leaves it for a later step to consume.
+	Peek bool
+
+	// Soon marks a step whose only effect appears in a later line of the stream. The step then
+	// matches no line, and the search tries it before other steps.
+	Soon bool
 }
 
-// Observation is one way to see a step: all its signs. A step without a sign goes unseen.
+// Observation is one way in which a step can appear in the logs: the list of all lines that the
+// step writes. An empty Observation means that the step leaves no line.
 type Observation []ExpectedLine
 
-// Recording is what was seen of one run, in the terms of a model.
+// Recording has the parsed logs of one execution of a real system, and the functions that relate
+// them to a model with the state type S. A [Reader] returns it.
 type Recording[S comparable] struct {
-	Set     map[string]string // the constants of the model that the run is held against
-	Because []string          // where these come from, a sentence each
-	Partial []string          // what was not recorded, and so is not held against anything
-	Notes   []string          // what is odd in the files and was taken for a slip
-	Streams []string          // their names
-	Lines   []Line            // by time; of a stream, in the order of the stream
+	Set     map[string]string // the model's constants for this recording
+	Because []string          // sentences that explain the choice of those constants
+	Partial []string          // what the logs omit, and mc therefore does not check
+	Notes   []string          // irregularities in the files that the reader tolerated
+	Streams []string          // the names of the streams
+	Lines   []Line            // all lines by time, with each stream in its own order
 
-	// Partition names the part of the system that the lines describe. Legend maps
-	// the model's names to those in the recording.
+	// Partition names the part of the system that the lines describe.
 	Partition string
-	Legend    []LegendEntry
 
-	// Scale says which numbers of the recording those of the model stand for, where the
-	// recording has more; nil if each stands for itself. Names say of a course, by the lines
-	// that show its steps, what its records stand for.
+	// Legend translates the model's names to those in the logs.
+	Legend []LegendEntry
+
+	// Scale maps the model's numbers to those in the logs, if the logs have more numbers than the
+	// model can hold. It is nil if the model uses the logs' own numbers.
 	Scale *Scale
+
+	// Names translates the names of the records in a trace to what they stand for in the logs. For
+	// each step, shown has the indexes in Lines of the lines that the step matched. Names must be
+	// set if Scale is.
 	Names func(shown [][]int) []LegendEntry
 
-	// Beyond is since when what the lines tell that would come next in a stream may have
-	// happened, if things went on after the last lines; nil if they did not. A step from then
-	// on may show what a stream has no more.
+	// Beyond is nil unless the system kept running after the last lines. It returns the earliest
+	// time of an event that the given stream no longer records. From that time on, a step can be
+	// taken without its lines in that stream.
 	Beyond func(stream int) int64
 
-	// Start is the state in which the recording begins.
+	// Start returns the state of m in which the recording begins.
 	Start func(m *model.Model[S]) (S, error)
 
-	// Ways are the ways to see a step of the model; none says that it was not taken,
-	// whatever else is seen. An unseen way comes last.
+	// Ways returns the alternative ways in which a step of the model can appear in the logs. An
+	// empty result means that the system cannot have taken the step. If the step may leave no line,
+	// put an empty Observation last. The function next returns the next unmatched line of a stream,
+	// or nil at its end.
 	Ways func(before *S, rule string, args model.Args, after *S, next func(stream int) *Line) []Observation
 
-	// Told says in words what a fact of a stream tells.
+	// Told describes a fact of the given stream in words, for reports.
 	Told func(stream int, f Fact) string
 
-	// Stale reports whether a line tells nothing new in a state, so that it needs no step.
+	// Stale reports whether the line l is redundant in the state s, because it only repeats what is
+	// already true. The search can consume such a line without a step.
 	Stale func(s *S, l *Line) bool
 }
 
-// Scale is which numbers of the recording 0, 1, 2, ... of the model stand for. A number between
-// two of them is taken for the lower one; so many lines tell of such numbers, and so many have
-// no news then and were left out.
+// Scale maps the small numbers of a model to the large numbers of a recording, such as log offsets.
+// A number in the logs that lies between two entries of Numbers is rounded down.
 type Scale struct {
-	Of            string // what they number, in the plural
-	Numbers       []int
+	// Of names the numbers in the plural, such as "offsets".
+	Of string
+
+	// Numbers[i] is the number in the logs that the model's number i stands for.
+	Numbers []int
+
+	// Between counts the lines in which a number was rounded down. Idle counts the lines that were
+	// dropped because they report no change after rounding.
 	Between, Idle int
 }
 
-// LegendEntry is what something in a course is called, and what that is in the recording.
+// LegendEntry translates one name for reports. Name is the name in the model, such as "b1". Is says
+// what that name stands for in the logs, such as "broker 101".
 type LegendEntry struct{ Name, Is string }
 
-// Options say of a recording what its folder does not.
+// Options tells a [Reader] which part of a recording to read, and overrides what the files say.
 type Options struct {
-	Release   string            // of what was recorded; "" as the folder says
-	Topic     string            // "" for the first one
-	Partition int               // of the topic
-	Until     int64             // in milliseconds of the day, when to end; 0 for the end
-	Set       map[string]string // constants to be taken instead of those that the recording suggests
+	Release   string            // the release that wrote the logs; "" to take it from the files
+	Topic     string            // the topic to read; "" for the first one
+	Partition int               // the partition of that topic
+	Until     int64             // when to stop, in milliseconds since midnight; 0 for the end
+	Set       map[string]string // model constants that override those derived from the logs
 }
 
-// Reader opens a recording in a folder.
+// Reader parses the logs in the directory dir into a [Recording]. Register a Reader for your model
+// with run.OfRecorded.
 type Reader[S comparable] func(dir string, o Options) (*Recording[S], error)

@@ -6,20 +6,22 @@ import (
 	"time"
 )
 
-// Query selects the logs of a cluster and the partitions to check in them.
+// Query is a user's request to validate logs: it selects the files of a cluster and the partitions
+// to check in them. mc's commands build it from their flags, so only mc's own packages need it.
 type Query struct {
-	Paths     []string // files, directories and archives
-	Topic     string   // "" selects all topics
-	Partition *int32   // nil selects all partitions
+	Paths     []string // the files, directories and archives to read
+	Topic     string   // the topic to check; "" selects all topics
+	Partition *int32   // the partition to check; nil selects all partitions
 
-	// Since and Until are dates, times of day, or both. An empty string sets no limit.
+	// Since and Until limit the period to check. Each is a date, a time of day, or both. An empty
+	// string sets no limit.
 	Since, Until string
 
 	Release   string            // overrides the release in the logs
 	Set       map[string]string // overrides model constants
 	MaxStates int               // limits the search for traces; 0 selects the default
 
-	Progress func(status string) // may be nil
+	Progress func(status string) // receives status messages during the work; may be nil
 }
 
 // Options converts q to the options of a Reader. It returns an *InputError if
@@ -46,8 +48,12 @@ func (q Query) Options() (Options, error) {
 	return o, &InputError{fmt.Errorf("the end of a recording must be a time of day, such as 22:12:30.5; got %q", q.Until)}
 }
 
-// InputError reports a problem in a query or its files, as opposed to an error in the model.
+// InputError is an error in a [Query] or in the files that it names, as opposed to an error in the
+// model. Err is the cause.
 type InputError struct{ Err error }
 
+// Error returns the message of e.Err.
 func (e *InputError) Error() string { return e.Err.Error() }
+
+// Unwrap returns e.Err.
 func (e *InputError) Unwrap() error { return e.Err }

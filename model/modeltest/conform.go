@@ -10,37 +10,43 @@ import (
 	"mc/model"
 )
 
-// TB is the part of testing.TB that Conform needs.
+// TB is the part of testing.TB through which this package reports mistakes. Pass a *testing.T.
 type TB interface {
+	// Helper marks the caller as a test helper.
 	Helper()
+
+	// Errorf reports one mistake in the model.
 	Errorf(format string, args ...any)
 }
 
-// Conform checks, on the first states of m (as many as limit says), what
-// every engine relies on and every reader:
+// Conform checks that m follows the rules on which searches and reports rely, and reports mistakes
+// with t.Errorf. It examines up to limit states in breadth-first order. It does not check whether
+// the model's properties hold. The rules are:
 //
-//   - the state is plain, and there is an initial one within the constraint;
-//   - rules and properties have names of their own, a sentence of Doc, and the
-//     functions that their kind asks for;
-//   - Expand is a function of the state and leaves it alone; an action leads to
-//     one state; nothing panics;
-//   - an action has as many arguments as its rule has Params, each of its Values;
-//   - Widest has every bit that a state has;
-//   - Canonical is idempotent, and rules, properties and the constraint say the
-//     same of a state and of its representative;
-//   - Forgets is idempotent, and the same actions lead from a state and from what
-//     it becomes to what becomes the same; properties, conditions of fairness,
-//     budgets and the constraint say the same of both, and of each step;
-//   - no counter wraps;
-//   - stories and views can be told.
+//   - The state type passes model.CheckPlain, and some initial state satisfies the state
+//     constraint.
+//   - Each action and each property has a unique name, a sentence in Doc, and the functions that it
+//     needs.
+//   - Expand depends only on the state and does not modify it. An action with given arguments leads
+//     to only one state. No function of the model panics.
+//   - Each step has one argument for each of its rule's Params, and each argument is among the
+//     Values of its Param.
+//   - Model.Widest has every bit that a state has.
+//   - Model.Canonical is idempotent. Actions, properties and the state constraint behave alike in a
+//     state and in its canonical form.
+//   - Model.Forgets is idempotent. The same actions lead from a state and from its normalized form
+//     to states that normalize alike. Properties, fairness conditions, bounds and the state
+//     constraint give the same results for both, and for each step.
+//   - No counter wraps around.
+//   - Every step has a description, and every state can be displayed.
 func Conform[S comparable](t TB, m *model.Model[S], limit int) {
 	t.Helper()
 	conform(t, m, func(c *conformity[S]) []string { return c.walk(limit) })
 }
 
-// ConformWalks checks the same in the states of random walks of m, so many of so many
-// steps: where the first states of a breadth-first search are all near the start. The
-// same seed gives the same walks.
+// ConformWalks makes the checks of [Conform] on random walks, which reach deeper states than a
+// breadth-first search does. It runs the given number of walks, each of at most steps steps. The
+// same seed gives the same walks. ConformWalks does not detect a counter that wraps around.
 func ConformWalks[S comparable](t TB, m *model.Model[S], seed uint64, walks, steps int) {
 	t.Helper()
 	r := rand.New(rand.NewPCG(seed, 0))

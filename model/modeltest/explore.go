@@ -6,52 +6,69 @@ import (
 	"mc/model"
 )
 
-// Counts is what Explore found, in the terms of the engine's results.
+// Counts has the statistics and violations that [Explore] found. The numbers are defined as in the
+// results of package explorer, so a test can compare the two.
 type Counts struct {
+	// Distinct is the number of different states that satisfy the state constraint. Generated
+	// counts every initial state and successor, including duplicates.
 	Distinct, Generated int
-	Depth               int
-	Levels              []int
-	Fired               map[string]int
-	Deadlocks           int
 
-	// Stopped gives, for each set of budgets, the number of states in which just
-	// that set stopped a step.
+	// Depth is the number of levels of the search. The initial states are the first level.
+	Depth int
+
+	// Levels has the number of distinct states in each level.
+	Levels []int
+
+	// Fired maps the name of each rule to the number of steps that it took.
+	Fired map[string]int
+
+	// Deadlocks is the number of states without a successor.
+	Deadlocks int
+
+	// Stopped maps each set of bounds to the number of states in which exactly that set blocked a
+	// step.
 	Stopped map[model.Budgets]int
 
-	// Violated gives, for each property that was broken (or goal that was
-	// reached), the number of states in the shortest trace to it.
+	// Violated maps the name of each violated property, and of each reached goal, to the number of
+	// states in the shortest trace that shows it.
 	Violated map[string]int
 
-	// Breaks gives, for each of these, how many states within the constraint, or
-	// steps, decide it; Astray how many steps lead to such a state outside.
+	// Breaks maps each name in Violated to the number of states within the state constraint, or of
+	// steps, that violate the property or reach the goal. Astray counts the steps that lead to such
+	// a state outside the constraint.
 	Breaks, Astray map[string]int
 
-	// ByLevel gives, for the states of each level, how many steps each rule takes
-	// out of them, and how many states of the next level are credited to it.
+	// ByLevel has the counts of the rules for the states of each level.
 	ByLevel []RuleCounts
 
-	// Enabled and Held give the states in which a rule has a step, and in which a
-	// budget keeps it from one; Premises those in which a property's is true.
+	// Enabled maps the name of each rule to the number of states in which it has a step. Held maps
+	// it to the number of states in which a bound blocked one of its steps. Premises maps the name
+	// of each property to the number of states in which its premise is true.
 	Enabled, Held, Premises map[string]int
 }
 
-// RuleCounts is what rules did, by name.
+// RuleCounts has the statistics of one level of a search, by the name of the rule. Fired counts the
+// steps that a rule took from the states of the level. New counts the states of the next level that
+// the rule found. If several rules lead to a new state, the first of them in Model.Rules counts it.
 type RuleCounts struct{ Fired, New map[string]int }
 
 // credit is where a state was found: behind so many levels, and by the first of
 // the rules that lead there from the last of them.
 type credit struct{ level, rule int }
 
-// Explore visits every state of m that is reachable within its constraint,
-// breadth first. With symmetry it visits one state per orbit; of those that the model
-// makes one by forgetting, it visits that one.
+// Explore visits every reachable state of m within its state constraint, breadth first, and returns
+// the counts. It is a simple reference implementation for small models, which keeps all states in
+// memory. It checks invariants, action properties and goals, but no liveness properties.
+//
+// If symmetry is true, Explore visits only canonical states, and m.Canonical must be set. It always
+// applies m.Forgets.
 func Explore[S comparable](m *model.Model[S], symmetry bool) Counts {
 	return ExploreTo(m, symmetry, math.MaxInt)
 }
 
-// ExploreTo is Explore, but expands only so many levels. The states of the level
-// behind them are counted, and judged; Levels and Depth are of those that were
-// expanded.
+// ExploreTo is like [Explore], but generates the successors of only the given number of levels. It
+// counts and checks the states of the next level too. Counts.Levels and Counts.Depth do not include
+// that last level.
 func ExploreTo[S comparable](m *model.Model[S], symmetry bool, levels int) Counts {
 	c := Counts{Fired: map[string]int{}, Stopped: map[model.Budgets]int{}, Violated: map[string]int{},
 		Breaks: map[string]int{}, Astray: map[string]int{},

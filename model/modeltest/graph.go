@@ -2,17 +2,16 @@ package modeltest
 
 import "mc/model"
 
-// Graph is the reachable states of a model, numbered in the order in which a
-// breadth-first search finds them, with the steps between them.
+// Graph is the state graph of a model: its reachable states and the steps between them. A state is
+// identified by its index in States. [GraphOf] builds the graph.
 type Graph[S comparable] struct {
-	States []S
+	States []S     // the states, in breadth-first order
 	Starts []int   // the initial states
-	Edges  [][]int // by state: where its steps lead, in the model's order, repeated as they are
+	Edges  [][]int // the successors of each state, in the model's order and with duplicates
 }
 
-// GraphOf visits every state of m within its constraint. It keeps all of it in
-// memory, and is meant for small models and for the tests of what works on
-// larger graphs.
+// GraphOf returns the graph of all reachable states of m that satisfy its state constraint. It
+// keeps the whole graph in memory, so use it only in tests with small models.
 func GraphOf[S comparable](m *model.Model[S]) *Graph[S] {
 	g, number := &Graph[S]{}, map[S]int{}
 	add := func(s S) int {
@@ -47,9 +46,9 @@ func GraphOf[S comparable](m *model.Model[S]) *Graph[S] {
 	return g
 }
 
-// Components are the strongly connected components of the graph, each by its
-// members in rising order, the components by their first member. It is the
-// obvious way: two states belong together if each is reachable from the other.
+// Components returns the strongly connected components of the graph. Each component lists its
+// states in ascending order, and the components are sorted by their first state. The method
+// computes reachability for every pair of states, so it suits only small graphs.
 func (g *Graph[S]) Components() (all [][]int) {
 	reach := make([][]bool, len(g.States))
 	for i := range reach {

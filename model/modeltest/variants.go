@@ -2,10 +2,10 @@ package modeltest
 
 import "mc/model"
 
-// ConformVariants checks that each variant of a template is one: it has a name
-// of its own, varies a member of the first family (unless it is one), gives
-// constants that there are values that they can have, and builds. A variant
-// that is a template of its own is for that template's tests.
+// ConformVariants checks the protocol versions in template.Variants, and reports mistakes with
+// t.Errorf. Each version must have a unique name. A version outside the first family must modify a
+// member of that family. Each version must give valid values to existing constants, and its model
+// must build. ConformVariants does not build a version that has a template of its own.
 func ConformVariants[S comparable](t TB, template *model.Template[S]) {
 	t.Helper()
 	v := template.Variants

@@ -2,12 +2,12 @@ package small
 
 import "fmt"
 
-// Option is a small number, or none. It is kept as one more than it is, so that
-// the zero value is none and none is less than any: a < b compares options
-// as ballots are compared.
+// Option holds a number from 0 to 254, or is empty. The zero value is empty. An Option stores its
+// number plus one, so the operator < orders options by their numbers, with the empty option first.
+// That suits a value such as the highest ballot that a node has seen.
 type Option[E ~uint8] uint8
 
-// Some is the option that is e. It panics for 255, which has no room.
+// Some returns the option that holds e. It panics if e is 255.
 func Some[E ~uint8](e E) Option[E] {
 	if uint8(e) == 255 {
 		panic(fmt.Sprintf("small: an Option cannot hold %v (255)", e))
@@ -15,13 +15,13 @@ func Some[E ~uint8](e E) Option[E] {
 	return Option[E](e) + 1
 }
 
-// None reports whether there is no number.
+// None reports whether the option is empty.
 func (o Option[E]) None() bool { return o == 0 }
 
-// Is reports whether the option is e.
+// Is reports whether the option holds e.
 func (o Option[E]) Is(e E) bool { return o != 0 && E(o-1) == e }
 
-// Get is the number; it panics if there is none.
+// Get returns the option's number. It panics if the option is empty.
 func (o Option[E]) Get() E {
 	if o == 0 {
 		panic("small: Get called on an empty Option")
@@ -29,7 +29,7 @@ func (o Option[E]) Get() E {
 	return E(o - 1)
 }
 
-// Map is the option of what f makes of the number; none stays none.
+// Map returns the option that holds f applied to the number of o. If o is empty, so is the result.
 func (o Option[E]) Map(f func(E) E) Option[E] {
 	if o == 0 {
 		return o
@@ -37,7 +37,7 @@ func (o Option[E]) Map(f func(E) E) Option[E] {
 	return Some(f(E(o - 1)))
 }
 
-// String is the number as it prints, or "none".
+// String prints the number as E prints it, or returns "none".
 func (o Option[E]) String() string {
 	if o == 0 {
 		return "none"

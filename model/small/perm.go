@@ -6,16 +6,17 @@ import (
 	"unsafe"
 )
 
-// Widest is how many numbers a permutation may move.
+// Widest is the largest number of elements that a [Perm] can permute.
 const Widest = 8
 
-// Perm is a permutation of the numbers from 0 to 7. The zero value moves none.
+// Perm is a permutation of the numbers 0 to 7. Use it to renumber nodes for symmetry reduction. The
+// zero value is the identity.
 type Perm[E ~uint8] struct {
 	by [Widest]E // what is to be added to each number, modulo 8
 }
 
-// Perms are all permutations of the numbers from 0 to n-1, which leave the
-// others where they are; the first moves none.
+// Perms returns all permutations of the numbers 0 to n-1, starting with the identity. They leave
+// larger numbers unchanged. Pass the result to [Least]. Perms panics if n exceeds [Widest].
 func Perms[E ~uint8](n int) (all []Perm[E]) {
 	if n > Widest {
 		panic(fmt.Sprintf("small: a permutation moves %d numbers at most, not %d", Widest, n))
@@ -35,10 +36,10 @@ func Perms[E ~uint8](n int) (all []Perm[E]) {
 	return all
 }
 
-// Of is where e goes.
+// Of returns the number to which p maps e.
 func (p Perm[E]) Of(e E) E { return (e + p.by[e]) % Widest }
 
-// Inverse takes back what p does.
+// Inverse returns the permutation that undoes p.
 func (p Perm[E]) Inverse() (back Perm[E]) {
 	for e := range E(Widest) {
 		to := p.Of(e)
@@ -47,7 +48,7 @@ func (p Perm[E]) Inverse() (back Perm[E]) {
 	return back
 }
 
-// Then is p, and q after it.
+// Then returns the permutation that applies p first and then q.
 func (p Perm[E]) Then(q Perm[E]) (both Perm[E]) {
 	for e := range E(Widest) {
 		both.by[e] = (q.Of(p.Of(e)) - e) % Widest
@@ -55,7 +56,8 @@ func (p Perm[E]) Then(q Perm[E]) (both Perm[E]) {
 	return both
 }
 
-// String lists where the numbers go that are moved: "0→2, 2→0".
+// String lists the numbers that p moves, as in "0→2, 2→0". For the identity, it returns "none
+// moves".
 func (p Perm[E]) String() string {
 	text := ""
 	for e := range E(Widest) {
@@ -69,11 +71,14 @@ func (p Perm[E]) String() string {
 	return text[2:]
 }
 
-// Least makes a model's Canonical: of all that a state becomes by the given
-// renamings it takes the least, byte by byte. That is exact, and costs a
-// renaming for each; where a participant has a part of the state to itself,
-// sorting these parts is as exact and faster. The renamings must be a group:
-// with each its inverse, and with two what they do together.
+// Least returns a function for Model.Canonical, which implements symmetry reduction. That function
+// applies rename to the state with each of the renamings, and keeps the result whose bytes are
+// least. The renamings must form a group, as the result of [Perms] does: the list must contain each
+// inverse and each composition.
+//
+// The function merges all symmetric states, at the cost of one call of rename for each renaming. If
+// each node has its own part of the state and the state stores no node IDs, sorting those parts is
+// equally exact and faster.
 func Least[S comparable, P any](renamings []P, rename func(s *S, by P) S) func(s *S) {
 	return func(s *S) {
 		least := *s
