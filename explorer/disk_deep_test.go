@@ -152,8 +152,8 @@ func TestDeepRunsCutOff(t *testing.T) {
 			}
 		}
 		got, err := concluded(m, opt)
-		var taken *explorer.Taken
-		var stray *explorer.Stray
+		var taken *explorer.UnrelatedFilesError
+		var stray *explorer.MissingManifestError
 		if errors.As(err, &taken) || errors.As(err, &stray) {
 			continue // a garbled beginning, which TestCrashedRunsAgree looks at
 		}
@@ -209,7 +209,7 @@ func TestSharedFilesAreNotBelieved(t *testing.T) {
 		}
 		opt.MaxDepth, opt.Resume = 0, true
 		_, err = explorer.Check(context.Background(), m, opt)
-		damaged, foreign, gone := (*explorer.Damaged)(nil), (*explorer.Foreign)(nil), err != nil && strings.Contains(err.Error(), "not exist")
+		damaged, foreign, gone := (*explorer.Damaged)(nil), (*explorer.RunMismatchError)(nil), err != nil && strings.Contains(err.Error(), "not exist")
 		if !errors.As(err, &damaged) && !errors.As(err, &foreign) && !gone {
 			t.Fatalf("run %d: a damaged %s was believed: %v", i, path, err)
 		}

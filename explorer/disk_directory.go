@@ -71,7 +71,7 @@ func openRunDirectory(opt Options, header checkpoint) (*runDirectory, error) {
 
 func makeRunDirectory(disk runs.Disk, dir string) error {
 	if err := disk.MkdirAll(dir); errors.Is(err, syscall.ENOTDIR) {
-		return &NoDirectory{dir, err}
+		return &CreateDirError{dir, err}
 	} else if err != nil {
 		return fmt.Errorf("cannot create the run directory: %w", err)
 	}
@@ -85,9 +85,9 @@ func admit(disk runs.Disk, dir string) error {
 	case err != nil:
 		return fmt.Errorf("the run directory cannot be read: %w", err)
 	case there.Stray():
-		return &Stray{dir, fileNames(there.Files)}
+		return &MissingManifestError{dir, fileNames(there.Files)}
 	case there.Taken():
-		return &Taken{dir, slices.Sorted(slices.Values(append(there.Foreign, there.Leftovers...)))}
+		return &UnrelatedFilesError{dir, slices.Sorted(slices.Values(append(there.Foreign, there.Leftovers...)))}
 	}
 	return nil
 }
@@ -143,7 +143,9 @@ func (d *runDirectory) close() {
 func (d *runDirectory) manifest() string { return filepath.Join(d.path, runs.ManifestFile) }
 
 func (d *runDirectory) damaged(what string) error { return &Damaged{Path: d.manifest(), What: what} }
-func (d *runDirectory) foreign(what string) error { return &Foreign{Path: d.manifest(), What: what} }
+func (d *runDirectory) foreign(what string) error {
+	return &RunMismatchError{Path: d.manifest(), What: what}
+}
 
 // failed returns the error of a run that cannot continue because of its disk.
 func (d *runDirectory) failed(doing string, err error) error {
@@ -167,7 +169,7 @@ func (d *runDirectory) load(resume bool) (*checkpoint, error) {
 	case err != nil:
 		return nil, err
 	case !resume:
-		return nil, &Occupied{Dir: d.path, Ended: c.Ended != nil}
+		return nil, &RunExistsError{Dir: d.path, Ended: c.Ended != nil}
 	}
 	if err := checkSameRun(&c, &d.header, d.manifest()); err != nil {
 		return nil, err
@@ -261,16 +263,16 @@ func (d *runDirectory) writeBegun() error {
 
 // keep leaves the removal of the files to the caller. The directory is unlocked until then,
 // so that any process can resume or discard the run.
-func (d *runDirectory) keep(whole bool) *Kept {
+func (d *runDirectory) keep(whole bool) *SavedResult {
 	if d.unlock == nil {
-		return &Kept{Dir: d.path, Whole: whole, clear: d.clear}
+		return &SavedResult{Dir: d.path, Whole: whole, clear: d.clear}
 	}
 	read := func() (c checkpoint) {
 		_ = runs.ReadManifest(d.disk, d.manifest(), &c) // A missing manifest differs from any other.
 		return c
 	}
 	kept := read()
-	return &Kept{Dir: d.path, Whole: whole, clear: func() error {
+	return &SavedResult{Dir: d.path, Whole: whole, clear: func() error {
 		unlock, err := lock(d.path, func(string) {})
 		if err == nil {
 			defer unlock()

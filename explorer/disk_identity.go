@@ -160,7 +160,7 @@ func (s *search) originMismatch(saved *origin) string {
 	missing := slices.ContainsFunc(saved.Properties, func(name string) bool { return s.decisionNamed(name) == nil })
 	// A later release may add default properties, which recomputation then checks.
 	if missing || len(saved.Properties) != len(now.Properties) && !(saved.Defaults && now.Defaults) {
-		return "the saved run checks other properties: " + Named(saved.Properties)
+		return "the saved run checks other properties: " + AbbreviateNames(saved.Properties)
 	}
 	return ""
 }

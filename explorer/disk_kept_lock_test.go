@@ -9,7 +9,7 @@ import (
 
 func TestKeptResultIsUnlocked(t *testing.T) {
 	dir := t.TempDir()
-	check := func(o explorer.Options) *explorer.Kept {
+	check := func(o explorer.Options) *explorer.SavedResult {
 		t.Helper()
 		o.Dir = dir
 		r, err := explorer.Check(t.Context(), diehard(), o)
@@ -18,7 +18,7 @@ func TestKeptResultIsUnlocked(t *testing.T) {
 		}
 		return r.Kept
 	}
-	release := func(k *explorer.Kept, wantRun bool) {
+	release := func(k *explorer.SavedResult, wantRun bool) {
 		t.Helper()
 		if err := k.Release(); err != nil {
 			t.Fatal(err)

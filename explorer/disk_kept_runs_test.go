@@ -55,7 +55,7 @@ func TestRunsOfOlderForms(t *testing.T) {
 	for _, resume := range []bool{true, false} {
 		_, err := explorer.Check(context.Background(), lamps(2), explorer.Options{Dir: dir, Resume: resume})
 		var foreign *runs.Foreign
-		var occupied *explorer.Occupied
+		var occupied *explorer.RunExistsError
 		if resume && !errors.As(err, &foreign) || !resume && !errors.As(err, &occupied) {
 			t.Errorf("resume %v: %v", resume, err)
 		}

@@ -47,7 +47,7 @@ func TestKeptResults(t *testing.T) {
 			if rapid.Bool().Draw(t, "crash") {
 				disk.Crash(random)
 			}
-			var occupied *explorer.Occupied
+			var occupied *explorer.RunExistsError
 			again := opt
 			again.Resume = false
 			if _, err := explorer.Check(context.Background(), m, again); !errors.As(err, &occupied) || !occupied.Ended {
@@ -199,7 +199,7 @@ func TestDirectoryOfOthers(t *testing.T) {
 	if err := os.WriteFile(mine, []byte("an installer"), 0o666); err != nil {
 		t.Fatal(err)
 	}
-	var taken *explorer.Taken
+	var taken *explorer.UnrelatedFilesError
 	if _, err := explorer.Check(context.Background(), diehard(), explorer.Options{Dir: dir}); !errors.As(err, &taken) {
 		t.Errorf("got %v, want that the directory is taken", err)
 	}

@@ -25,7 +25,7 @@ func TestShardsWithoutLocks(t *testing.T) {
 		if err := s.Init(); err != nil {
 			t.Fatal(err)
 		}
-		stand, err := s.Next(context.Background(), explorer.Inline{States: 10})
+		stand, err := s.Next(context.Background(), explorer.ShardOptions{States: 10})
 		if err != nil || !stand.Ended || !strings.Contains(warning, "locks") {
 			t.Errorf("%v: got %+v, %v, warning %q", errno, stand, err, warning)
 		}
@@ -53,7 +53,7 @@ func TestOnlyRegularFilesAreOpened(t *testing.T) {
 				t.Fatal(err)
 			}
 			_, err := explorer.Check(context.Background(), chain(9), explorer.Options{Dir: dir, Resume: true, MaxDepth: 4})
-			var stray *explorer.Stray
+			var stray *explorer.MissingManifestError
 			if !errors.Is(err, runs.ErrNotRegular) && !errors.As(err, &stray) {
 				t.Errorf("%s as %s: %v", kind, name, err)
 			}

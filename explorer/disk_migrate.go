@@ -78,7 +78,7 @@ func (b *breadthFirst) migrate(ctx context.Context) error {
 	case old.sharded():
 		return dir.foreign("the directory holds a sharded run")
 	case !s.opt.Resume:
-		return &Occupied{Dir: dir.path, Ended: old.Ended != nil}
+		return &RunExistsError{Dir: dir.path, Ended: old.Ended != nil}
 	}
 	if old.Origin != nil {
 		dir.superseded = slices.DeleteFunc(old.Origin.Superseded, func(run string) bool { return run == s.digest() })

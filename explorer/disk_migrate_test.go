@@ -134,7 +134,7 @@ func stopAndResume(t *testing.T, sharded bool, change func(*model.Model[uint16],
 				return nil, err
 			}
 		}
-		stand, err := s.Next(context.Background(), explorer.Inline{States: 10})
+		stand, err := s.Next(context.Background(), explorer.ShardOptions{States: 10})
 		if err != nil {
 			return nil, err
 		}
@@ -183,7 +183,7 @@ func TestMigrationDependsOnBehaviour(t *testing.T) {
 	} {
 		for _, sharded := range []bool{false, true} {
 			r, err := stopAndResume(t, sharded, c.change)
-			var foreign *explorer.Foreign
+			var foreign *explorer.RunMismatchError
 			want := c.steps
 			if !sharded && restarts[name] > 0 {
 				want = restarts[name]
@@ -239,7 +239,7 @@ func TestShardTimeoutIgnoresIdleTime(t *testing.T) {
 		depth   int
 		stopped explorer.ReasonKind
 	}{{0, 2, explorer.Timeout}, {0, 2, explorer.Timeout}, {24 * time.Hour, 5, 0}} {
-		stand, err := s.Next(context.Background(), explorer.Inline{States: 10, Timeout: c.timeout})
+		stand, err := s.Next(context.Background(), explorer.ShardOptions{States: 10, Timeout: c.timeout})
 		if err != nil || stand.Depth != c.depth || stand.Stopped.Kind != c.stopped {
 			t.Fatalf("got %+v, %v; want %+v", stand, err, c)
 		}

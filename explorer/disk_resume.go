@@ -159,9 +159,9 @@ func (b *breadthFirst) restoreEnd(c *checkpoint) error {
 	s, e := b.s, c.Ended
 	switch manifest := filepath.Join(s.opt.Dir, runs.ManifestFile); {
 	case e.AtFirst && !s.opt.StopAtFirst:
-		return &Foreign{Path: manifest, What: "the saved run stopped at its first violation, but this run must search further"}
+		return &RunMismatchError{Path: manifest, What: "the saved run stopped at its first violation, but this run must search further"}
 	case s.opt.KeepGoing && !e.KeepGoing && !e.Whole:
-		return &Foreign{Path: manifest, What: "the saved run stopped once all properties were decided, but this run must search further"}
+		return &RunMismatchError{Path: manifest, What: "the saved run stopped once all properties were decided, but this run must search further"}
 	}
 	b.ended, b.beyond, s.record.Complete, s.cut = e, e.Beyond, e.Whole, restoreCut(e.Frontier, e.Reasons)
 	b.restorePosition(c)

@@ -157,8 +157,8 @@ func TestCrashedRunsAgree(t *testing.T) {
 // removeGarbled does what a user has to do if a loss of power garbled the first
 // bytes of a file that was not complete: nobody can tell that it is of a run.
 func removeGarbled(t *rapid.T, disk *runstest.Memory, err error) bool {
-	var taken *explorer.Taken
-	var stray *explorer.Stray
+	var taken *explorer.UnrelatedFilesError
+	var stray *explorer.MissingManifestError
 	var names []string
 	switch {
 	case errors.As(err, &taken):
@@ -202,7 +202,7 @@ func TestDamageIsNotBelieved(t *testing.T) {
 		opt.MaxStates, opt.Resume = 0, true
 		got, err := explorer.Check(context.Background(), m, opt)
 		if err != nil {
-			refused, foreign := (*explorer.Damaged)(nil), (*explorer.Foreign)(nil)
+			refused, foreign := (*explorer.Damaged)(nil), (*explorer.RunMismatchError)(nil)
 			if !errors.As(err, &refused) && !errors.As(err, &foreign) {
 				t.Fatalf("the error does not tell that %s is damaged: %v", path, err)
 			}
@@ -225,7 +225,7 @@ func TestForeignRunsAreRefused(t *testing.T) {
 	if r, err := explorer.Check(context.Background(), diehard(), opt); err != nil || r.Checkpoint != "run" {
 		t.Fatalf("%v, %v; want a checkpoint", r, err)
 	}
-	var occupied *explorer.Occupied
+	var occupied *explorer.RunExistsError
 	if _, err := explorer.Check(context.Background(), diehard(), opt); !errors.As(err, &occupied) {
 		t.Errorf("got %v, want that the directory is occupied", err)
 	}
@@ -238,7 +238,7 @@ func TestForeignRunsAreRefused(t *testing.T) {
 	} {
 		m, o := diehard(), opt
 		change(m, &o)
-		var foreign *explorer.Foreign
+		var foreign *explorer.RunMismatchError
 		if _, err := explorer.Check(context.Background(), m, o); !errors.As(err, &foreign) {
 			t.Errorf("%s: got %v, want a Foreign", what, err)
 		}

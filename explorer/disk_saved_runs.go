@@ -16,7 +16,7 @@ import (
 )
 
 // Kept is the result of a run in its directory.
-type Kept struct {
+type SavedResult struct {
 	Dir string
 
 	// Whole says that the result can be had again from the directory. It is
@@ -28,7 +28,7 @@ type Kept struct {
 
 // Release removes the files of the run: its result is where it is to be. A nil
 // Kept has none.
-func (k *Kept) Release() error {
+func (k *SavedResult) Release() error {
 	if k == nil {
 		return nil
 	}
@@ -75,7 +75,7 @@ func ReadRun(dir string) (*SavedRun, error) {
 	if errors.Is(err, fs.ErrNotExist) {
 		there, err := surveyRun(runs.OS{}, dir)
 		if err == nil && there.Stray() {
-			return nil, &Stray{dir, fileNames(there.Files)}
+			return nil, &MissingManifestError{dir, fileNames(there.Files)}
 		}
 		return nil, &NothingToResume{dir}
 	}

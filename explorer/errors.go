@@ -55,22 +55,22 @@ type Damaged = runs.Damaged
 
 // Foreign says that a run directory belongs to another model, spec, version
 // or choice of properties.
-type Foreign = runs.Foreign
+type RunMismatchError = runs.Foreign
 
 // NoPlace says that a store of fingerprints cannot write its levels.
-type NoPlace = store.NoPlace
+type StoreFileError = store.NoPlace
 
 // NoDirectory says that what was named as a directory is, or lies in, a file.
-type NoDirectory struct {
+type CreateDirError struct {
 	Dir string
 	Err error
 }
 
-func (e *NoDirectory) Error() string {
+func (e *CreateDirError) Error() string {
 	return fmt.Sprintf("cannot use %s as a run directory: %v; choose a new or empty directory", e.Dir, e.Err)
 }
 
-func (e *NoDirectory) Unwrap() error { return e.Err }
+func (e *CreateDirError) Unwrap() error { return e.Err }
 
 // NothingToResume says that a directory has no run to resume.
 type NothingToResume struct{ Dir string }
@@ -81,12 +81,12 @@ func (e *NothingToResume) Error() string {
 
 // Occupied says that a directory holds an unfinished run, or the result of one
 // that was not released.
-type Occupied struct {
+type RunExistsError struct {
 	Dir   string
 	Ended bool
 }
 
-func (e *Occupied) Error() string {
+func (e *RunExistsError) Error() string {
 	if e.Ended {
 		return fmt.Sprintf("%s contains a finished run; resume it to get the result, discard it, or choose another directory", e.Dir)
 	}
@@ -95,30 +95,30 @@ func (e *Occupied) Error() string {
 
 // Taken says that a directory holds what is not of a run. Nothing was written
 // into it.
-type Taken struct {
+type UnrelatedFilesError struct {
 	Dir   string
 	Names []string
 }
 
-func (e *Taken) Error() string {
+func (e *UnrelatedFilesError) Error() string {
 	return fmt.Sprintf("%s is not a run directory: it contains %s; choose a new or empty directory",
-		e.Dir, Named(e.Names))
+		e.Dir, AbbreviateNames(e.Names))
 }
 
 // Stray says that a directory holds run files that no manifest names. Nothing
 // was written into it.
-type Stray struct {
+type MissingManifestError struct {
 	Dir   string
 	Names []string
 }
 
-func (e *Stray) Error() string {
+func (e *MissingManifestError) Error() string {
 	return fmt.Sprintf("%s contains run files but no manifest: %s; discard them, or choose another directory",
-		e.Dir, Named(e.Names))
+		e.Dir, AbbreviateNames(e.Names))
 }
 
 // Named are the first few of some names, and how many more there are.
-func Named(names []string) string {
+func AbbreviateNames(names []string) string {
 	const few = 5
 	if len(names) <= few {
 		return strings.Join(names, ", ")

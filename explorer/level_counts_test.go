@@ -191,7 +191,7 @@ func TestCountsAreOneRuns(t *testing.T) {
 		}
 		for k, other := range all {
 			other.Dir, other.Resume, other.MaxDepth, other.KeepGoing = "run", true, 3, true
-			var foreign *explorer.Foreign
+			var foreign *explorer.RunMismatchError
 			_, err := explorer.Check(context.Background(), diehard(), other.OnDisk(disk, 1))
 			if errors.As(err, &foreign) != (i != k) || i == k && err != nil {
 				t.Errorf("%+v resumed as %+v: %v", saved, other, err)

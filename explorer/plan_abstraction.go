@@ -23,8 +23,8 @@ const abstractIdentity = "; abstract"
 // finds a spurious counterexample, or the abstraction fails its audit, it searches m itself.
 // The verdicts and the lengths of the counterexamples are therefore those of m.
 func searchAbstraction(ctx context.Context, m *transition.System, opt Options, next searchFunc) (*Result[transition.State], error) {
-	doubts := transition.DoubtsOf(ctx)
-	ctx = transition.WithDoubts(ctx, doubts)
+	doubts := transition.ReductionFindingsOf(ctx)
+	ctx = transition.WithReductionFindings(ctx, doubts)
 	abstract := abstractModel(m, opt)
 	if abstract == nil {
 		return next(ctx, m, opt)
@@ -85,7 +85,7 @@ func runAudited(ctx context.Context, next searchFunc, abstract *transition.Syste
 	var once sync.Once
 	abstract.OnFailedAudit(func(err error) {
 		once.Do(func() {
-			if transition.DoubtsOf(ctx).FailAudit(err); stops {
+			if transition.ReductionFindingsOf(ctx).FailAudit(err); stops {
 				interrupt()
 			}
 		})

@@ -68,8 +68,8 @@ func TestLimitedSearchKeepsTheEvidenceOfItsAbstraction(t *testing.T) {
 		"a spurious counterexample is a suspicion":           {10, never, model.HoldsWithinBounds, true, false},
 		"a failed audit is recorded":                         {7, 14, model.HoldsWithinBounds, false, true},
 	} {
-		var doubts transition.Doubts
-		r, err := explorer.Check(transition.WithDoubts(t.Context(), &doubts), counterWithDetail(c.stride, c.refuted), explorer.Options{MaxStates: 25, Workers: 1})
+		var doubts transition.ReductionFindings
+		r, err := explorer.Check(transition.WithReductionFindings(t.Context(), &doubts), counterWithDetail(c.stride, c.refuted), explorer.Options{MaxStates: 25, Workers: 1})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -81,7 +81,7 @@ func TestLimitedSearchKeepsTheEvidenceOfItsAbstraction(t *testing.T) {
 
 // The abstraction misses the violation, and only the audit of the first search fails.
 func TestFailedAuditOutlastsItsSearch(t *testing.T) {
-	ctx := transition.WithDoubts(t.Context(), new(transition.Doubts))
+	ctx := transition.WithReductionFindings(t.Context(), new(transition.ReductionFindings))
 	for _, refuted := range []uint8{14, 255} {
 		r, err := explorer.Check(ctx, counterWithDetail(7, refuted), explorer.Options{Check: []string{"far"}})
 		if err != nil || r.Verdict != model.Holds || r.Forgets != "" {

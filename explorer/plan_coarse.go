@@ -13,8 +13,8 @@ import (
 
 // searchCoarseModel searches the coarse model in place of m. The result is a pass or inconclusive.
 func searchCoarseModel(ctx context.Context, m *transition.System, opt Options, next searchFunc) (*Result[transition.State], error) {
-	doubts := transition.DoubtsOf(ctx)
-	ctx = transition.WithDoubts(ctx, doubts)
+	doubts := transition.ReductionFindingsOf(ctx)
+	ctx = transition.WithReductionFindings(ctx, doubts)
 	properties, err := m.Select(opt.Check)
 	if err != nil {
 		return nil, err

@@ -68,10 +68,10 @@ type Result[S comparable] struct {
 	Memory               MemoryLimit
 	PeakMemory           uint64 // of the process, 0 where unknown
 	Elapsed              time.Duration
-	Checkpoint           string    // the directory in which the run can be resumed, if it was cut
-	Files                *FileUse  // what lay on disk; nil without a directory
-	Kept                 *Kept     // the result in its directory, if it is to be kept there
-	Graph                *GraphUse // for claims about runs that go on for ever; nil if there were none
+	Checkpoint           string       // the directory in which the run can be resumed, if it was cut
+	Files                *FileUse     // what lay on disk; nil without a directory
+	Kept                 *SavedResult // the result in its directory, if it is to be kept there
+	Graph                *GraphUse    // for claims about runs that go on for ever; nil if there were none
 }
 
 // typedResult converts a result to the state type S in place. The result types
@@ -106,9 +106,9 @@ type PropertyResult[S comparable] struct {
 	Name    string
 	Kind    model.Kind
 	Verdict model.Verdict
-	Witness string         // what is wrong in the last state or step
-	Path    *model.Path[S] // to a violation or a goal; nil if there is none
-	Breaks  *Breaks        // all of them, if Options.Continue asked for that
+	Witness string          // what is wrong in the last state or step
+	Path    *model.Path[S]  // to a violation or a goal; nil if there is none
+	Breaks  *ViolationCount // all of them, if Options.Continue asked for that
 
 	// Waived is a result of the property's Waived function in a checked state. If it is set, the
 	// verdict says nothing about such states. It is empty if the property has a trace.
@@ -141,7 +141,7 @@ func (p *PropertyResult[S]) hasTrace() bool { return p.Path != nil || p.Run != n
 // Breaks counts what decides a property: what breaks a claim, or is a goal. Those
 // in Of are the distinct states, for a claim about successors those that were
 // expanded, or the steps out of these.
-type Breaks struct {
+type ViolationCount struct {
 	Found  uint64
 	Of     uint64
 	Steps  bool   // steps are counted; else states

@@ -124,8 +124,8 @@ func (f *fate) verdict(record conclude.Record, untested bool) (model.Verdict, st
 }
 
 // breaks returns the number of states or steps that decide property i, if they were counted.
-func (s *search) breaks(i int) *Breaks {
-	b := &Breaks{Orbits: s.opt.Symmetry, Of: s.record.States}
+func (s *search) breaks(i int) *ViolationCount {
+	b := &ViolationCount{Orbits: s.opt.Symmetry, Of: s.record.States}
 	switch subject := s.decisions[i].Property.Kind.Subject(); {
 	case !s.opt.Continue || subject == model.OfInfiniteTraces:
 		return nil

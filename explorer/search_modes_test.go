@@ -113,8 +113,8 @@ func checkInShards(t *testing.T, load func() *transition.System, o explorer.Opti
 	}
 	defer run.Close()
 	for err = run.Init(); err == nil && o.Result == ""; {
-		var stand *explorer.Stand
-		if stand, err = run.Next(t.Context(), explorer.Inline{States: 1}); err == nil {
+		var stand *explorer.ShardStatus
+		if stand, err = run.Next(t.Context(), explorer.ShardOptions{States: 1}); err == nil {
 			o.Result = stand.Result
 			for _, task := range stand.Tasks {
 				err = errors.Join(err, run.Do(t.Context(), task))

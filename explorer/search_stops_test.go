@@ -192,8 +192,8 @@ func TestTaskIsRepeatedAfterItsFilesAreLost(t *testing.T) {
 	}
 	defer run.Close()
 	for err = run.Init(); err == nil && opt.Result == ""; {
-		var stand *explorer.Stand
-		if stand, err = run.Next(t.Context(), explorer.Inline{States: 1}); err != nil {
+		var stand *explorer.ShardStatus
+		if stand, err = run.Next(t.Context(), explorer.ShardOptions{States: 1}); err != nil {
 			break
 		}
 		opt.Result = stand.Result

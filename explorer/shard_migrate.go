@@ -44,7 +44,7 @@ func (r *sharded) outdated() (*planSummary, error) {
 }
 
 func (r *sharded) foreign(what string) error {
-	return &Foreign{Path: filepath.Join(r.dir, aboutFile), What: what}
+	return &RunMismatchError{Path: filepath.Join(r.dir, aboutFile), What: what}
 }
 
 // lockAndMigrate is migrate for callers other than the planner.

@@ -23,7 +23,7 @@ import (
 const planning = 5 * time.Second
 
 // Next implements Shards.
-func (r *sharded) Next(ctx context.Context, o Inline) (*Stand, error) {
+func (r *sharded) Next(ctx context.Context, o ShardOptions) (*ShardStatus, error) {
 	unlock, err := r.lock()
 	if err != nil {
 		return nil, err
@@ -145,7 +145,7 @@ func (r *sharded) reports(p *plan, known bool) (done []*report, open []int, err 
 		if no, err := r.folder.Refused(a); err != nil {
 			return nil, nil, err
 		} else if no != nil {
-			return nil, nil, &Refused{r.stand(p, func(k int) bool { return k == i }).Tasks[0], r.folder.FailureFile(a), no.Code, no.Text}
+			return nil, nil, &TaskFailedError{r.stand(p, func(k int) bool { return k == i }).Tasks[0], r.folder.FailureFile(a), no.Code, no.Text}
 		}
 		open = append(open, i)
 	}

@@ -28,19 +28,19 @@ type Shards interface {
 	// An Init that was interrupted can be repeated.
 	Init() error
 	// Next takes up what is done, does what is little, and tells what is left.
-	Next(ctx context.Context, o Inline) (*Stand, error)
+	Next(ctx context.Context, o ShardOptions) (*ShardStatus, error)
 	// Do does a task of those that Next has told; if that is done, nothing. The error
 	// is *TooEarly where the plan of the task is not to be seen yet.
 	Do(ctx context.Context, task string) error
 	// Refuse says that a task will never be done: Next returns it as *Refused.
 	Refuse(task string, code int, text string) error
 	// Stand tells how far the run is.
-	Stand() (*Stand, error)
+	Stand() (*ShardStatus, error)
 	Close()
 }
 
 // Inline says what Next does itself, and how large tasks are.
-type Inline struct {
+type ShardOptions struct {
 	States uint64        // levels up to so many are not made into tasks
 	Target time.Duration // what a task is to take, of one worker; 0 means half a minute
 
@@ -53,7 +53,7 @@ type Inline struct {
 }
 
 // Stand is how far a run in tasks is.
-type Stand struct {
+type ShardStatus struct {
 	Ended  bool
 	Result string   // the file for Options.Result, once it has ended
 	Tasks  []string // that are to be done, if it has not
@@ -69,21 +69,21 @@ type Stand struct {
 }
 
 // TooEarly says that a task is not known yet: shared storage may show names late.
-type TooEarly struct{ dir, task string }
+type TaskNotReadyError struct{ dir, task string }
 
-func (e *TooEarly) Error() string {
+func (e *TaskNotReadyError) Error() string {
 	return fmt.Sprintf("the plan for task %s is not in %s; if it does not appear, "+
 		"check that this machine shares that directory with the planner", e.task, e.dir)
 }
 
 // Refused says that a task will never be done.
-type Refused struct {
+type TaskFailedError struct {
 	Task, File string
 	Code       int
 	text       string
 }
 
-func (e *Refused) Error() string {
+func (e *TaskFailedError) Error() string {
 	return fmt.Sprintf("task %s: %s; fix the problem, then remove %s", e.Task, e.text, e.File)
 }
 
@@ -180,7 +180,7 @@ type sharded struct {
 	levelCounts
 	dir    string
 	folder shards.Folder
-	inline Inline
+	inline ShardOptions
 	local  bool            // one process performs all tasks; see disk_spill.go
 	paths  []*partialTrace // once the search is over
 	sums   []sum.Sum
@@ -254,7 +254,7 @@ func (r *sharded) Init() error {
 		return err
 	}
 	if err := disk.MkdirAll(r.dir); err != nil {
-		return &NoDirectory{r.dir, err}
+		return &CreateDirError{r.dir, err}
 	}
 	if err := r.admit(); err != nil {
 		return err
@@ -304,7 +304,7 @@ func (r *sharded) admit() error {
 		names = append(names, runs.JournalDir)
 	}
 	if len(names) > 0 {
-		return &Taken{r.dir, names}
+		return &UnrelatedFilesError{r.dir, names}
 	}
 	return nil
 }
@@ -379,7 +379,7 @@ func (r *sharded) latest() (*plan, error) {
 }
 
 // Stand implements Shards.
-func (r *sharded) Stand() (*Stand, error) {
+func (r *sharded) Stand() (*ShardStatus, error) {
 	old, err := r.outdated()
 	if err != nil {
 		return nil, err
@@ -402,8 +402,8 @@ func (r *sharded) Stand() (*Stand, error) {
 }
 
 // stand tells of a plan, and the tasks of it that are meant.
-func (r *sharded) stand(p *plan, meant func(task int) bool) *Stand {
-	st := &Stand{Work: string(p.Work), Level: p.Level, States: r.distinct(), Depth: len(r.sizes)}
+func (r *sharded) stand(p *plan, meant func(task int) bool) *ShardStatus {
+	st := &ShardStatus{Work: string(p.Work), Level: p.Level, States: r.distinct(), Depth: len(r.sizes)}
 	if p.Work == shards.Ended {
 		st.Ended, st.Result = true, filepath.Join(r.dir, resultFile)
 		if r.resumable() {

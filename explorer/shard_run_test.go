@@ -48,11 +48,11 @@ func (c *cluster) open() explorer.Shards {
 }
 
 // next asks for tasks until it is told some, or that there are none.
-func (c *cluster) next() *explorer.Stand {
+func (c *cluster) next() *explorer.ShardStatus {
 	var last error
 	for range 500 {
 		driver := c.open()
-		stand, err := driver.Next(context.Background(), explorer.Inline{
+		stand, err := driver.Next(context.Background(), explorer.ShardOptions{
 			States: uint64(rapid.SampledFrom([]int{0, 0, 0, 8, 1000}).Draw(c.t, "inline")),
 			Target: time.Duration(rapid.IntRange(1, 30).Draw(c.t, "target")) * time.Microsecond})
 		driver.Close()
@@ -69,9 +69,9 @@ func (c *cluster) next() *explorer.Stand {
 // fail notes a failure, which is to be of the kind that may pass.
 func (c *cluster) fail(what string, err error) {
 	var damaged *explorer.Damaged
-	var foreign *explorer.Foreign
+	var foreign *explorer.RunMismatchError
 	var broken *explorer.ModelError
-	var refused *explorer.Refused
+	var refused *explorer.TaskFailedError
 	if errors.As(err, &damaged) || errors.As(err, &foreign) || errors.As(err, &broken) || errors.As(err, &refused) {
 		c.t.Fatalf("%s: %v", what, err)
 	}
@@ -221,7 +221,7 @@ func TestShardsOfManyLevels(t *testing.T) {
 	if err := s.Init(); err != nil {
 		t.Fatal(err)
 	}
-	stand, err := s.Next(context.Background(), explorer.Inline{States: 10})
+	stand, err := s.Next(context.Background(), explorer.ShardOptions{States: 10})
 	if err != nil || !stand.Ended || stand.Depth != levels {
 		t.Fatalf("%+v %v", stand, err)
 	}
@@ -243,23 +243,23 @@ func TestShardsRefuse(t *testing.T) {
 	if err := shardsOf(t, m, dir, explorer.Options{}).Init(); err != nil {
 		t.Fatal(err)
 	}
-	var taken *explorer.Taken
+	var taken *explorer.UnrelatedFilesError
 	if err := shardsOf(t, m, dir, explorer.Options{}).Init(); !errors.As(err, &taken) {
 		t.Errorf("a run is begun in the directory of another: %v", err)
 	}
-	var foreign *explorer.Foreign
+	var foreign *explorer.RunMismatchError
 	if _, err := shardsOf(t, m, dir, explorer.Options{Identity: "another"}).Stand(); !errors.As(err, &foreign) {
 		t.Errorf("another spec goes on with the run: %v", err)
 	}
-	next := func() (*explorer.Stand, error) {
-		return shardsOf(t, m, dir, explorer.Options{}).Next(context.Background(), explorer.Inline{})
+	next := func() (*explorer.ShardStatus, error) {
+		return shardsOf(t, m, dir, explorer.Options{}).Next(context.Background(), explorer.ShardOptions{})
 	}
 	stand, err := next()
 	if err != nil || len(stand.Tasks) != 1 {
 		t.Fatalf("%+v %v", stand, err)
 	}
 	task := stand.Tasks[0]
-	var early *explorer.TooEarly
+	var early *explorer.TaskNotReadyError
 	if err := shardsOf(t, m, dir, explorer.Options{}).Do(context.Background(), "9/expand/0"); !errors.As(err, &early) {
 		t.Errorf("a task of a plan that is not there: %v", err)
 	}
@@ -273,7 +273,7 @@ func TestShardsRefuse(t *testing.T) {
 	if err := s.Refuse(task, 74, "it is damaged"); err != nil {
 		t.Fatal(err)
 	}
-	var refused *explorer.Refused
+	var refused *explorer.TaskFailedError
 	if _, err := next(); !errors.As(err, &refused) || refused.Code != 74 || refused.Task != task {
 		t.Fatalf("next to a task that is refused: %v", err)
 	}
@@ -325,7 +325,7 @@ func TestShardsHaveOneDriver(t *testing.T) {
 	for range 2 {
 		s := shardsOf(t, m, dir, explorer.Options{})
 		go func() {
-			stand, err := s.Next(context.Background(), explorer.Inline{States: 10})
+			stand, err := s.Next(context.Background(), explorer.ShardOptions{States: 10})
 			var busy *explorer.Busy
 			if err != nil && !errors.As(err, &busy) {
 				t.Error(err)

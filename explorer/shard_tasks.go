@@ -24,7 +24,7 @@ func (r *sharded) Do(ctx context.Context, task string) error {
 		return err
 	}
 	p, err := shards.Read[shardSearch](r.folder, a.Plan)
-	var foreign *Foreign
+	var foreign *RunMismatchError
 	if errors.As(err, &foreign) {
 		var old *planSummary
 		if old, err = r.outdated(); err != nil {
@@ -40,7 +40,7 @@ func (r *sharded) Do(ctx context.Context, task string) error {
 		p, err = shards.Read[shardSearch](r.folder, a.Plan)
 	}
 	if errors.Is(err, fs.ErrNotExist) {
-		return &TooEarly{r.dir, task}
+		return &TaskNotReadyError{r.dir, task}
 	} else if err != nil {
 		return err
 	}

@@ -24,7 +24,7 @@ func (s *search) bottlenecks(states States, read func(number uint64) ([]uint64, 
 	if s.profiler == nil || !stopped && !s.opt.Coverage {
 		return nil
 	}
-	e := transition.Ending{Effort: transition.Effort{Expanded: s.total.Expanded, Generated: s.total.Generated, Symmetric: s.opt.Symmetry},
+	e := transition.SearchEnd{Effort: transition.Effort{Expanded: s.total.Expanded, Generated: s.total.Generated, Symmetric: s.opt.Symmetry},
 		Stopped: stopped, Rules: s.m.Rules, Depth: states.Depth, Context: s.m.Budget.Context(), Memory: s.limits.Memory}
 	switch {
 	case s.cut.By(Interrupted):

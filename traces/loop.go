@@ -43,7 +43,7 @@ type Loop struct {
 
 	// Wants lists the conditions that the violated property requires to become true. A trace that
 	// was read from a file has them only after a replay.
-	Wants []transition.Want `json:"-"`
+	Wants []transition.NeededChange `json:"-"`
 }
 
 // Stays reports whether the trace stutters: it stays in its last state forever, and takes no
@@ -98,7 +98,7 @@ func recordLasso(m *executor, lasso *transition.Lasso, meta Meta) (*File, error)
 		return nil, err
 	}
 	about.Witness = got.Why
-	f.Property, f.Loop.Evidence, f.Loop.Wants = about, got.Evidence, transition.WantsOf(p, lasso)
+	f.Property, f.Loop.Evidence, f.Loop.Wants = about, got.Evidence, transition.NeededChangesOf(p, lasso)
 	findReasons(m, &lasso.Path, f)
 	return f, nil
 }

@@ -26,10 +26,10 @@ type Result struct {
 
 // Check decides liveness properties as explorer.CheckSystem does, but with the reductions that the model declares.
 // A property goes on to the next level after a spurious counterexample or a failed audit, and the last level
-// is the ordinary search. The context's [transition.Doubts] receive the failed audits, and name each
+// is the ordinary search. The context's [transition.ReductionFindings] receive the failed audits, and name each
 // property with a suspected violation that a limit has kept the next level from settling.
 func Check(ctx context.Context, m *transition.System, o explorer.Options) (Result, error) {
-	doubts := transition.DoubtsOf(ctx)
+	doubts := transition.ReductionFindingsOf(ctx)
 	c := &check{m: m, o: o, doubts: doubts, began: time.Now(), decided: map[string]propertyResult{}}
 	properties := propertiesOf(m, o)
 	if properties == nil {
@@ -53,7 +53,7 @@ func Check(ctx context.Context, m *transition.System, o explorer.Options) (Resul
 type check struct {
 	m      *transition.System
 	o      explorer.Options
-	doubts *transition.Doubts
+	doubts *transition.ReductionFindings
 	began  time.Time
 
 	stoppedBy *explorer.Reason // the limit that has stopped a search in the current call of conclude

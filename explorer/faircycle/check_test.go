@@ -64,9 +64,9 @@ func TestVerdictsEqualTheOrdinarySearch(t *testing.T) {
 		}
 		done++
 		for _, expected := range want.Properties {
-			doubts := new(transition.Doubts)
+			doubts := new(transition.ReductionFindings)
 			o.Check, o.MaxStates = []string{expected.Name}, 0
-			got := mustCheck(t, transition.WithDoubts(t.Context(), doubts), s.m, o).Properties[0]
+			got := mustCheck(t, transition.WithReductionFindings(t.Context(), doubts), s.m, o).Properties[0]
 			if text := difference(s.m, got, expected); text != "" {
 				t.Errorf("%v, fairness %s: %s: %s", s.set, o.Fairness, got.Name, text)
 			}
@@ -100,8 +100,8 @@ func TestLivelockIsAViolation(t *testing.T) {
 func TestCrashLoopFailsTheAuditOfTheRank(t *testing.T) {
 	testtier.Long(t)
 	s := mustBuild(t, repairs+"generation=0.10.2 "+pair+"power_failures=1 session_expirations=0 out_of_range=halt", "all x: up(x)")
-	doubts := new(transition.Doubts)
-	got := mustCheck(t, transition.WithDoubts(t.Context(), doubts), s.m, explorer.Options{Check: []string{"all x: up(x)"}})
+	doubts := new(transition.ReductionFindings)
+	got := mustCheck(t, transition.WithReductionFindings(t.Context(), doubts), s.m, explorer.Options{Check: []string{"all x: up(x)"}})
 	if got.Verdict != model.Violated || !errors.Is(doubts.Cycles, errLowersRank) {
 		t.Errorf("got %s and the audit failure %v, want a violation after a step that lowers the rank", got.Verdict, doubts.Cycles)
 	}
@@ -112,7 +112,7 @@ func TestFailedAuditDiscardsThePassesOfEarlierLevels(t *testing.T) {
 	o := explorer.Options{Check: []string{"offline-heals", "joins-isr"}, Workers: 1}
 	properties := propertiesOf(m, o)
 	levels := levelsOf(m, properties, o)
-	c := &check{m: m, o: o, doubts: new(transition.Doubts), all: properties, open: properties, decided: map[string]propertyResult{}}
+	c := &check{m: m, o: o, doubts: new(transition.ReductionFindings), all: properties, open: properties, decided: map[string]propertyResult{}}
 	if err := c.searchLevel(t.Context(), levels[0]); err != nil || len(c.open) > 0 {
 		t.Fatalf("the first level leaves %d properties open, with the error %v", len(c.open), err)
 	}
@@ -254,8 +254,8 @@ func TestPremiseIsThatOfTheModel(t *testing.T) {
 
 func TestNoBoundBlocksARestartInSteps(t *testing.T) {
 	m := mustBuild(t, repairs+elr+pair+"records=0 lag_timeouts=0 process_crashes=1 restart=in-steps").m
-	doubts := new(transition.Doubts)
-	got := mustCheck(t, transition.WithDoubts(t.Context(), doubts), m, explorer.Options{Check: []string{"broker-recovers"}}).Properties[0]
+	doubts := new(transition.ReductionFindings)
+	got := mustCheck(t, transition.WithReductionFindings(t.Context(), doubts), m, explorer.Options{Check: []string{"broker-recovers"}}).Properties[0]
 	if got.Verdict != model.Holds || doubts.Cycles != nil {
 		t.Errorf("got %s (%s), and the failed audit %v", got.Verdict, got.Witness, doubts.Cycles)
 	}

@@ -21,7 +21,7 @@ type level struct {
 	name        string
 	outer       *transition.System // nil for the ordinary search
 	isSymmetric bool
-	reading     transition.Reading
+	reading     transition.ReadSet
 }
 
 var ordinaryLevel = level{name: "ordinary search"}
@@ -36,7 +36,7 @@ func (l level) abstraction() *transition.Abstraction {
 
 // levelsOf returns the levels that preserve some properties, the smallest first.
 func levelsOf(m *transition.System, properties []*property, o explorer.Options) (levels []level) {
-	var reading transition.Reading
+	var reading transition.ReadSet
 	catchesUp := true
 	for _, p := range properties {
 		reading.Add(p.reading)

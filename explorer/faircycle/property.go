@@ -28,7 +28,7 @@ const (
 type property struct {
 	*transition.Property
 	instances []transition.Property // one for each participant, or the property alone
-	reading   transition.Reading
+	reading   transition.ReadSet
 
 	fairness   *transition.Fairness
 	conditions *transition.Obligations
@@ -37,7 +37,7 @@ type property struct {
 // newProperty returns nil if this package cannot decide p. The search ignores p.Given, which only excludes cycles.
 func newProperty(m *transition.System, p *transition.Property, fairnessName string) *property {
 	kinds := []model.Kind{model.EventuallyAlways, model.AlwaysEventually, model.EventuallyNeverHas}
-	reading := transition.ReadingOf(p)
+	reading := transition.ReadSetOf(p)
 	if reading == nil || !slices.Contains(kinds, p.Kind) {
 		return nil
 	}

@@ -82,15 +82,15 @@ func statesOnFairCycles(m *transition.System, states *transition.Set, conditions
 
 // A viewer returns the values of some terms in a state.
 type viewer struct {
-	reading transition.Reading
+	reading transition.ReadSet
 	terms   []*predicate.Term
 }
 
 // newViewer has every term that needs no other details than the given ones.
 func newViewer(words *predicate.Vocabulary, details transition.Details) *viewer {
-	v := &viewer{reading: transition.Reading{Details: details}}
+	v := &viewer{reading: transition.ReadSet{Details: details}}
 	for i := range words.Terms {
-		if r := transition.ReadingOfTerm(&words.Terms[i]); r.Declared && r.Details&^details == 0 {
+		if r := transition.ReadSetOfTerm(&words.Terms[i]); r.Declared && r.Details&^details == 0 {
 			v.terms = append(v.terms, &words.Terms[i])
 		}
 	}
@@ -187,7 +187,7 @@ func missedViews(t *testing.T, s *subject, fairness string, details transition.D
 // randomDetails returns the details of up to two terms.
 func randomDetails(r *rand.Rand, words *predicate.Vocabulary) (details transition.Details) {
 	for range r.IntN(3) {
-		details |= transition.ReadingOfTerm(&words.Terms[r.IntN(len(words.Terms))]).Details
+		details |= transition.ReadSetOfTerm(&words.Terms[r.IntN(len(words.Terms))]).Details
 	}
 	return details
 }
@@ -223,7 +223,7 @@ func TestLevelsSeeEveryStateOnAFairCycle(t *testing.T) {
 func keeping(keep func(restored, erased *kafka.Broker)) func(*transition.Cycles) {
 	return func(cycles *transition.Cycles) {
 		fit := cycles.Fit
-		cycles.Fit = func(r transition.Reading, catchesUp bool) []*transition.Abstraction {
+		cycles.Fit = func(r transition.ReadSet, catchesUp bool) []*transition.Abstraction {
 			list := fit(r, catchesUp)
 			for _, a := range list {
 				restore := a.Restore
@@ -272,7 +272,7 @@ func TestUnsoundReductionIsCaught(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := mustBuild(t, c.assignments, "false", c.predicate)
 			predicate, _ := s.m.Property(c.predicate)
-			details := transition.ReadingOf(predicate).Details
+			details := transition.ReadSetOf(predicate).Details
 			if views, missed, _ := missedViews(t, s, c.fairness, details, 1<<30); views == 0 || missed > 0 {
 				t.Fatalf("the sound reductions miss %d of %d views", missed, views)
 			}
@@ -280,8 +280,8 @@ func TestUnsoundReductionIsCaught(t *testing.T) {
 			if _, missed, _ := missedViews(t, s, c.fairness, details, 1<<30); missed == 0 {
 				t.Error("the comparison with the reference finds no difference")
 			}
-			doubts := new(transition.Doubts)
-			got := mustCheck(t, transition.WithDoubts(t.Context(), doubts), s.m, explorer.Options{Check: []string{c.predicate}, Fairness: c.fairness})
+			doubts := new(transition.ReductionFindings)
+			got := mustCheck(t, transition.WithReductionFindings(t.Context(), doubts), s.m, explorer.Options{Check: []string{c.predicate}, Fairness: c.fairness})
 			if failure := cmp.Or(doubts.Cycles, doubts.Coarse); got.Verdict != c.verdict || failure == nil {
 				t.Errorf("got %s and the audit failure %v, want %s after a failed audit", got.Verdict, failure, c.verdict)
 			}

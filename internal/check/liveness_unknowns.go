@@ -33,8 +33,8 @@ func noteUnknownSides(ctx context.Context, q request, r *report.Report) {
 
 func (q request) equationsOf(property string) []transition.Equation {
 	if m := q.System(); m != nil {
-		if p, exists := m.Property(property); exists && transition.ReadingOf(p) != nil {
-			return transition.ReadingOf(p).Equations
+		if p, exists := m.Property(property); exists && transition.ReadSetOf(p) != nil {
+			return transition.ReadSetOf(p).Equations
 		}
 	}
 	return nil

@@ -36,7 +36,7 @@ type Plan struct {
 	skipsWhole bool            // the search that decides the question cannot finish
 	wholeLimit uint64          // replaces the request's limit on states as the reason for that
 
-	doubts     transition.Doubts
+	doubts     transition.ReductionFindings
 	suspicions []suspicion // those that no search has settled
 }
 

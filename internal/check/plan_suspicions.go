@@ -33,7 +33,7 @@ func (x suspicion) isCoveredBy(s search) bool {
 func (p *Plan) FailedAudit() bool { return p.doubts.Coarse != nil }
 
 // updateSuspicions draws the conclusions of a search. The plan had the earlier doubts before it.
-func (p *Plan) updateSuspicions(s search, earlier transition.Doubts, out *report.Outcome) {
+func (p *Plan) updateSuspicions(s search, earlier transition.ReductionFindings, out *report.Outcome) {
 	for _, name := range p.doubts.Suspected {
 		if s.concludes != violationBeyondBounds { // That trial runs again after the plan.
 			p.suspicions = append(p.suspicions, suspicion{property: name, bounds: s.bounds, omission: unconfirmed(name, s.bounds)})

@@ -24,8 +24,8 @@ import (
 type trialRun struct {
 	request
 	checker     *Checker
-	firstStates uint64            // of the question's own search
-	doubts      transition.Doubts // of the searches so far
+	firstStates uint64                       // of the question's own search
+	doubts      transition.ReductionFindings // of the searches so far
 
 	found    map[string]verdict.Trace // by property
 	searched map[string][]modes.Trial // by property, the complete searches that have passed

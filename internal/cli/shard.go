@@ -177,7 +177,7 @@ func (c *shardNextCommand) Run(env *environment) error {
 		return err
 	}
 	defer run.Close()
-	stand, err := run.Next(ctx, explorer.Inline{States: c.Inline, Target: time.Duration(c.Target),
+	stand, err := run.Next(ctx, explorer.ShardOptions{States: c.Inline, Target: time.Duration(c.Target),
 		MaxDepth: c.MaxDepth, MaxStates: c.MaxStates, Timeout: time.Duration(c.Timeout)})
 	if err != nil {
 		return notNext(ctx, run.name, err)
@@ -195,7 +195,7 @@ func (c *shardNextCommand) Run(env *environment) error {
 
 // notNext words what keeps a run from going on.
 func notNext(ctx context.Context, spec string, err error) error {
-	var refused *explorer.Refused
+	var refused *explorer.TaskFailedError
 	switch {
 	case errors.As(err, &refused):
 		return exit.WithCode(err, judge.Code(refused.Code))
@@ -218,7 +218,7 @@ func (c *shardNextCommand) line(dir, task string) string {
 }
 
 // howFar is how far a run is, in a line.
-func howFar(dir string, s *explorer.Stand) string {
+func howFar(dir string, s *explorer.ShardStatus) string {
 	if s.Ended {
 		return fmt.Sprintf(program.Hint("the search has finished: it found %s and reached depth %d. To see the result, run mc shard show --run %s"), english.Count(s.States, "distinct state"), s.Depth, program.Quote(dir))
 	}
@@ -251,7 +251,7 @@ func (c *shardDoCommand) Run(env *environment) error {
 		return err
 	}
 	defer run.Close()
-	var early *explorer.TooEarly
+	var early *explorer.TaskNotReadyError
 	var busy *explorer.Busy // Another task is migrating the run.
 	until := time.Now().Add(time.Duration(c.Wait))
 	for {
@@ -277,7 +277,7 @@ func (c *shardDoCommand) Run(env *environment) error {
 
 // lasting tells whether a task fails again whoever does it.
 func lasting(err error) bool {
-	var foreign *explorer.Foreign
+	var foreign *explorer.RunMismatchError
 	// A plan that this program refuses is still valid for the program that wrote it.
 	wrongStates := errors.As(err, &foreign) && filepath.Ext(foreign.Path) == ".run"
 	return errors.As(err, new(*explorer.Damaged)) || wrongStates || errors.As(err, new(*explorer.ModelError))

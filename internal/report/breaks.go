@@ -17,7 +17,7 @@ type counted struct {
 }
 
 // countedOf is nil if nothing was counted.
-func countedOf(b *explorer.Breaks) *counted {
+func countedOf(b *explorer.ViolationCount) *counted {
 	if b == nil {
 		return nil
 	}
@@ -53,7 +53,7 @@ func (p *Property) counted() string {
 }
 
 // share is how many of how many, and of what.
-func share(b *explorer.Breaks) string {
+func share(b *explorer.ViolationCount) string {
 	switch {
 	case b.Steps && b.Orbits:
 		return fmt.Sprintf("by %d of %s (up to symmetry)", b.Found, english.Count(b.Of, "step"))

@@ -49,7 +49,7 @@ var errWalksEnded = errors.New("random walks do not visit every state")
 
 // censusOnWalks is takeCensus for a search that has not kept its states.
 func (w *worker) censusOnWalks(search transition.FinishedSearch) *census {
-	p := newProbe(w.spec, transition.Ending{Rules: search.Rules, Depth: 1, Context: context.Background()})
+	p := newProbe(w.spec, transition.SearchEnd{Rules: search.Rules, Depth: 1, Context: context.Background()})
 	if p == nil || len(p.states) == 0 {
 		return newCensus(w.spec, search)
 	}

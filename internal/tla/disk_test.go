@@ -82,9 +82,9 @@ func inTasks(t *testing.T, load func() *Spec, o explorer.Options, random *rand.R
 		defer run.Close()
 		runs[i] = run
 	}
-	err, inline := runs[0].Init(), explorer.Inline{States: uint64(random.IntN(3) * 40), Target: 2 * time.Millisecond}
+	err, inline := runs[0].Init(), explorer.ShardOptions{States: uint64(random.IntN(3) * 40), Target: 2 * time.Millisecond}
 	for err == nil && o.Result == "" {
-		var stand *explorer.Stand
+		var stand *explorer.ShardStatus
 		if stand, err = runs[0].Next(t.Context(), inline); err == nil {
 			o.Result = stand.Result
 			for _, i := range random.Perm(2 * len(stand.Tasks)) {
@@ -307,7 +307,7 @@ func TestTaskSamplesUnvisitedStates(t *testing.T) {
 	if err := run.Init(); err != nil {
 		t.Fatal(err)
 	}
-	stand, err := run.Next(t.Context(), explorer.Inline{States: 1 << 20})
+	stand, err := run.Next(t.Context(), explorer.ShardOptions{States: 1 << 20})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -19,18 +19,18 @@ const (
 )
 
 // environmentSlips returns a slip if a formula can have missed a variable that IOEnv omits.
-func (s *Spec) environmentSlips() []transition.Slip {
+func (s *Spec) environmentSlips() []transition.LintFinding {
 	if s.OmittedVariables() == nil {
 		return nil
 	}
 	if e := s.enumeratesEnvironment(); e != nil {
 		at := e.Span.Position()
-		return []transition.Slip{{Summary: "a formula may depend on the whole environment", File: at.File, Line: at.Line,
+		return []transition.LintFinding{{Summary: "a formula may depend on the whole environment", File: at.File, Line: at.Line,
 			Message: partialEnvironment + "; " + nameVariables}}
 	}
 	if name := s.computedVariable(); name != "" {
 		at := s.mentions.firstUse().Position()
-		return []transition.Slip{{Summary: "the module may look for a variable that IOEnv omits", File: at.File, Line: at.Line,
+		return []transition.LintFinding{{Summary: "the module may look for a variable that IOEnv omits", File: at.File, Line: at.Line,
 			Message: partialEnvironment + source.Escape(`; the module has read or computed the name "`+name+`", so write that name in the module`)}}
 	}
 	return nil

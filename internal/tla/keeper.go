@@ -18,7 +18,7 @@ import (
 	"mc/model/transition"
 )
 
-// keeper implements transition.Keeper.
+// keeper implements transition.ModuleCache.
 type keeper struct {
 	mutex  sync.Mutex
 	held   *Spec              // nil after a release
@@ -28,7 +28,7 @@ type keeper struct {
 	positions map[string]Position // set at the first release at the latest
 }
 
-// Get implements transition.Keeper.
+// Get implements transition.ModuleCache.
 func (k *keeper) Get() (any, error) { return k.spec() }
 
 func (k *keeper) spec() (*Spec, error) {
@@ -50,14 +50,14 @@ func (k *keeper) current() (*Spec, error) {
 	return s, err
 }
 
-// Hold implements transition.Keeper.
+// Hold implements transition.ModuleCache.
 func (k *keeper) Hold() {
 	k.mutex.Lock()
 	defer k.mutex.Unlock()
 	k.held, _ = k.current() // The next use reports the error.
 }
 
-// Definition implements transition.Keeper.
+// Definition implements transition.ModuleCache.
 func (k *keeper) Definition(name string) (file string, line int) {
 	k.mutex.Lock()
 	defer k.mutex.Unlock()
@@ -67,10 +67,10 @@ func (k *keeper) Definition(name string) (file string, line int) {
 	return k.positions[name].File, k.positions[name].Line
 }
 
-// Release implements transition.Keeper.
+// Release implements transition.ModuleCache.
 func (k *keeper) Release() { k.release((*Spec).dependsOnlyOnSources) }
 
-// Discard implements transition.Keeper.
+// Discard implements transition.ModuleCache.
 func (k *keeper) Discard() { k.release((*Spec).canReadDataAgain) }
 
 func (k *keeper) release(isAllowed func(*Spec) bool) {

@@ -13,7 +13,7 @@ import (
 	"mc/model/transition"
 )
 
-func specOf(k transition.Keeper) *tla.Spec { return must(k.Get()).(*tla.Spec) }
+func specOf(k transition.ModuleCache) *tla.Spec { return must(k.Get()).(*tla.Spec) }
 
 func isInMemory(spec weak.Pointer[tla.Spec]) bool {
 	runtime.GC()

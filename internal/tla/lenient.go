@@ -18,10 +18,10 @@ func (s *Spec) DiffersFromLenient() bool {
 }
 
 // lenientSlips returns a slip for each effect of Options.Lenient, except for a stale translation, which has its own report.
-func (s *Spec) lenientSlips() (list []transition.Slip) {
+func (s *Spec) lenientSlips() (list []transition.LintFinding) {
 	add := func(applies bool, effect string) {
 		if applies && s.options.Lenient {
-			list = append(list, transition.Slip{Summary: "the saved run " + effect,
+			list = append(list, transition.LintFinding{Summary: "the saved run " + effect,
 				Message: "an earlier release of mc saved this run, which " + effect + "; start a new run"})
 		}
 	}

@@ -25,7 +25,7 @@ const (
 // A probe is a copy of a model with some states of its search. Its evaluations print nothing, and their errors are ignored.
 type probe struct {
 	*worker
-	ending transition.Ending
+	ending transition.SearchEnd
 	states []eval.State // the latest first
 	random *rand.Rand
 	bytes  int64 // by which one phase may enlarge the table of values
@@ -33,7 +33,7 @@ type probe struct {
 }
 
 // newProbe returns nil if another evaluation of the model could have effects or other results.
-func newProbe(s *Spec, e transition.Ending) *probe {
+func newProbe(s *Spec, e transition.SearchEnd) *probe {
 	used, _ := s.program.Uses()
 	isRepeatable := used&^(effect.Read|effect.Print) == 0 && s.effects == nil && s.canReadDataAgain()
 	if !isRepeatable || len(s.resolved.Variables) == 0 {

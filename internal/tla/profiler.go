@@ -73,7 +73,7 @@ func (p *profiler) IsSlow(e transition.Effort) bool {
 }
 
 // Bottlenecks implements transition.Profiler.
-func (p *profiler) Bottlenecks(e transition.Ending) (sentences []string) {
+func (p *profiler) Bottlenecks(e transition.SearchEnd) (sentences []string) {
 	b := p.findBurden(e.Effort)
 	if b == nil && !e.Stopped {
 		return nil

@@ -60,7 +60,7 @@ func TestLargerSampleMakesASetFlat(t *testing.T) {
 		if err := run.Init(); err != nil {
 			t.Fatal(err)
 		}
-		stand, err := run.Next(t.Context(), explorer.Inline{States: 1 << 30})
+		stand, err := run.Next(t.Context(), explorer.ShardOptions{States: 1 << 30})
 		if err != nil {
 			t.Fatal(err)
 		}

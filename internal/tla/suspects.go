@@ -21,7 +21,7 @@ import (
 
 // A suspect is a slip that matters only if a reachable state violates a predicate.
 type suspect struct {
-	transition.Slip
+	transition.LintFinding
 	warning     string
 	harmless    *eval.Formula // nil if mc cannot test the slip, which then counts as confirmed
 	isConfirmed *atomic.Bool  // shared with the copies of the Spec
@@ -29,7 +29,7 @@ type suspect struct {
 
 // findSuspects lists the suspects of s. TLC only warns about them.
 func (s *Spec) findSuspects(m *eval.Machine) {
-	add := func(slip transition.Slip, at source.Span, harmless *ir.Expr) {
+	add := func(slip transition.LintFinding, at source.Span, harmless *ir.Expr) {
 		// An invariant is also checked in the states that a constraint excludes, but a suspect is not.
 		missesStates := slip.Property != "" && len(s.constraints)+len(s.actionConstraints) > 0
 		if s.options.LikeTLC || missesStates {
@@ -38,7 +38,7 @@ func (s *Spec) findSuspects(m *eval.Machine) {
 		if s.options.LikeTLC {
 			return
 		}
-		found := suspect{Slip: slip, warning: warning(at, slip.Message), isConfirmed: new(atomic.Bool)}
+		found := suspect{LintFinding: slip, warning: warning(at, slip.Message), isConfirmed: new(atomic.Bool)}
 		found.File, found.Line, found.Message = at.Position().File, at.Position().Line, source.Escape(slip.Message)
 		if harmless != nil {
 			found.harmless = s.pureFormula(harmless)
@@ -52,13 +52,13 @@ func (s *Spec) findSuspects(m *eval.Machine) {
 		if discards := unchanged.Discards(s.resolved.Next.Expr, c, conflicts); discards != nil {
 			harmless = &ir.Expr{Op: ir.Not, Level: ir.StateLevel, Span: c.Kept, Args: []*ir.Expr{discards}}
 		}
-		add(transition.Slip{Variable: c.Variable.Name, Message: fmt.Sprintf(
+		add(transition.LintFinding{Variable: c.Variable.Name, Message: fmt.Sprintf(
 			"%s is listed under UNCHANGED, but the same action assigns it at %s, so the model has no step that changes it there; remove one of the two",
 			c.Variable.Name, location(c.Assigned))}, c.Kept, harmless)
 	}
 	for _, f := range s.resolved.Properties {
 		if f.Expr.Level == ir.StateLevel && s.invariant(f.Name) == nil && s.HasBehavior() {
-			add(transition.Slip{Property: f.Name, Message: fmt.Sprintf(
+			add(transition.LintFinding{Property: f.Name, Message: fmt.Sprintf(
 				"the PROPERTY %s is a state predicate, so it is checked only in the initial states; "+
 					"to check it in every state, list it under INVARIANT; if it is an initial predicate, conjoin it with its temporal formula", f.Name)}, f.Use, f.Expr)
 		}
@@ -191,21 +191,21 @@ func (s *Spec) searchSuspects() (isDecided bool) {
 }
 
 // slips implements transition.Source.Slips.
-func (s *Spec) slips(isSearched bool) (list []transition.Slip) {
+func (s *Spec) slips(isSearched bool) (list []transition.LintFinding) {
 	isDecided := s.suspects == nil || isSearched || s.hasExaminedAll.Load() || s.searchSuspects()
 	for _, x := range s.suspects {
 		if x.IsSuspected = !x.isConfirmed.Load(); !x.IsSuspected || !isDecided {
-			list = append(list, x.Slip)
+			list = append(list, x.LintFinding)
 		}
 	}
 	return slices.Concat(list, s.environmentSlips(), s.lenientSlips())
 }
 
 // openSuspects implements transition.Source.OpenSuspects.
-func (s *Spec) openSuspects() (list []transition.Slip) {
+func (s *Spec) openSuspects() (list []transition.LintFinding) {
 	for _, x := range s.suspects {
 		if x.IsSuspected = !x.isConfirmed.Load(); x.IsSuspected {
-			list = append(list, x.Slip)
+			list = append(list, x.LintFinding)
 		}
 	}
 	return list

@@ -122,7 +122,7 @@ func TestDifferenceInUsedCodeEndsTheSearch(t *testing.T) {
 			}
 			defer run.Close()
 			if err = run.Init(); err == nil {
-				_, err = run.Next(t.Context(), explorer.Inline{States: 1 << 30})
+				_, err = run.Next(t.Context(), explorer.ShardOptions{States: 1 << 30})
 			}
 			if _, later := run.Stand(); !errors.Is(later, transition.ErrRecoding) {
 				t.Errorf("opening the run after the difference: got %v, want the same error", later)

@@ -53,7 +53,7 @@ type compiler struct {
 	noted   []shown
 	scope   *scope // nil unless the code runs on a trace
 
-	reading          transition.Reading // of the terms in the predicate
+	reading          transition.ReadSet // of the terms in the predicate
 	needs            []string           // the distinct Needs of those terms
 	namesParticipant bool               // the predicate names a member of the default domain
 }
@@ -257,10 +257,10 @@ func (c *compiler) named(n *node, want *Type) code {
 	if t.Forgotten {
 		c.fail(n, "%s is not available: this run merges states that differ only in that value; use a run that keeps exact numbers", t.Name)
 	}
-	if settings := transition.ReadingOfTerm(t).Untracked; settings != "" && c.scope != nil {
+	if settings := transition.ReadSetOfTerm(t).Untracked; settings != "" && c.scope != nil {
 		c.fail(n, "this trace does not record %s; repeat its check with %s", t.Name, settings)
 	}
-	c.reading.AddTerm(*transition.ReadingOfTerm(t), c.primed)
+	c.reading.AddTerm(*transition.ReadSetOfTerm(t), c.primed)
 	for _, need := range t.Needs {
 		c.needs = collect.AppendNew(c.needs, need)
 	}

@@ -21,7 +21,7 @@ type Predicate struct {
 	shown  []shown // what its witness tells
 	frames *sync.Pool
 
-	reading          transition.Reading // see compiler
+	reading          transition.ReadSet // see compiler
 	needs            []string
 	namesParticipant bool
 

@@ -71,7 +71,7 @@ func persistence(q Question, p *Predicate, v *Vocabulary, fairness []*transition
 	if len(fairness) > 0 {
 		out.Fair = fairness[0]
 	}
-	transition.SetWants(&out, func(s transition.Ptr) []transition.Want { return p.wants(v, State(s)) })
+	transition.SetNeededChanges(&out, func(s transition.Ptr) []transition.NeededChange { return p.wants(v, State(s)) })
 	return out
 }
 

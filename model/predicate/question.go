@@ -123,11 +123,11 @@ func AnswerSystem(sys *transition.System, words *Vocabulary, questions []Questio
 			reading := p.reading
 			reading.Asymmetric = p.isAsymmetric(words)
 			asked = append(asked, persistence(q, p, words, sys.Fairness))
-			transition.SetReading(&asked[len(asked)-1], reading)
+			transition.DeclareReadSet(&asked[len(asked)-1], reading)
 			continue
 		}
 		asked = append(asked, property(q, p, func(s transition.Ptr) uint64 { return all.seenBy(s, first) }))
-		transition.SetReading(&asked[len(asked)-1], p.reading)
+		transition.DeclareReadSet(&asked[len(asked)-1], p.reading)
 		if a := sys.Abstraction(); a != nil && a.Observes(p.reading) {
 			transition.MarkReducible(&asked[len(asked)-1])
 		}
@@ -154,7 +154,7 @@ func AnswerSystem(sys *transition.System, words *Vocabulary, questions []Questio
 
 // isAsymmetric reports whether the predicate may treat one participant differently.
 func (p *Predicate) isAsymmetric(words *Vocabulary) bool {
-	declaresSymmetry := slices.ContainsFunc(words.Terms, func(t Term) bool { return transition.ReadingOfTerm(&t).Symmetric })
+	declaresSymmetry := slices.ContainsFunc(words.Terms, func(t Term) bool { return transition.ReadSetOfTerm(&t).Symmetric })
 	return p.namesParticipant || p.reading.Asymmetric || !declaresSymmetry
 }
 

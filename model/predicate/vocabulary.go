@@ -138,7 +138,7 @@ type Term struct {
 	// model does not exercise the term. A predicate inherits them as Property.Needs.
 	Needs []string
 
-	//lint:ignore U1000 transition.ReadingOfTerm calls the unexported method of this embedded type.
+	//lint:ignore U1000 transition.ReadSetOfTerm calls the unexported method of this embedded type.
 	declaration
 }
 

@@ -12,11 +12,11 @@ import (
 type wantFinder struct {
 	compiler
 	frame frame
-	wants []transition.Want
+	wants []transition.NeededChange
 }
 
 // wants returns the changes that the first false conjunct of a state predicate waits for. The witness quotes that conjunct.
-func (p *Predicate) wants(v *Vocabulary, s State) []transition.Want {
+func (p *Predicate) wants(v *Vocabulary, s State) []transition.NeededChange {
 	t, _ := parse(p.Text) // Compile has accepted the text.
 	f := &wantFinder{compiler: compiler{v: v, tree: t, slots: map[*node]*slot{}, noting: -1, choices: 1}, frame: frame{now: s}}
 	for _, n := range conjuncts(t.root) {
@@ -140,7 +140,7 @@ func (f *wantFinder) change(n *node, rises bool, elements []string) {
 	if err != nil { // The name is that of a constant or a thing.
 		return
 	}
-	want := transition.Want{Term: term.Name, Rises: rises, Elements: elements}
+	want := transition.NeededChange{Term: term.Name, Rises: rises, Elements: elements}
 	for i, kid := range n.kids {
 		value := f.typed(kid, term.Params[i]).num(&f.frame)
 		if value == Unknown || term.Params[i].Shape == Thing && value == None {

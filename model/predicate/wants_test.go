@@ -24,7 +24,7 @@ func TestWantsRespectGuards(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		wants := transition.WantsOf(&asked.Properties[0], stall)
+		wants := transition.NeededChangesOf(&asked.Properties[0], stall)
 		if len(wants) != 1 || wants[0].Term != "count" || !wants[0].Rises {
 			t.Errorf("%s waits for %v, not only for a higher count", text, wants)
 		}

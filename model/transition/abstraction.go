@@ -49,14 +49,14 @@ type Abstraction struct {
 	// coarse model may disagree with the original about it. Such a state counts as a violation.
 	Preserves map[string]func(s Ptr) bool
 	// Exception is Preserves for a user's predicate. Only a coarse model has it.
-	Exception func(Reading) func(s Ptr) bool
+	Exception func(ReadSet) func(s Ptr) bool
 
 	// Fit, if set, describes the smallest model that preserves the reducible invariants and the predicates with
 	// a reading. That model is coarse only if mayBeCoarse is true. Like Coarser, it can only show a pass.
 	//
 	// For each state of the original, it must reach a state that agrees on the terms. For each step that
 	// changes a primed term, it must have a step from such a state whose result agrees on the primed terms.
-	Fit func(r Reading, mayBeCoarse bool) *Abstraction
+	Fit func(r ReadSet, mayBeCoarse bool) *Abstraction
 
 	// Cycles, if set, lets a search for invariants decide liveness properties.
 	// It is the only field of an abstraction that does not apply to safety properties.

@@ -64,7 +64,7 @@ func (sys *System) smallestAbstraction(properties []*Property) *Abstraction {
 	if a == nil {
 		return nil
 	}
-	var all Reading
+	var all ReadSet
 	coarser, hasPredicates := a.Coarser, false
 	for _, p := range properties {
 		switch r := markOf(p).reading; {

@@ -24,7 +24,7 @@ type Cycles struct {
 
 	// Fit returns the abstractions that preserve a reading on fair cycles, the smallest first. Each has
 	// Restore and Image. catchesUp says that CatchUp is fair for every participant in every state.
-	Fit func(r Reading, catchesUp bool) []*Abstraction
+	Fit func(r ReadSet, catchesUp bool) []*Abstraction
 }
 
 // Cycles returns the declarations of the model. It returns nil unless the model is the shipped one.
@@ -36,7 +36,7 @@ func (sys *System) Cycles() *Cycles {
 }
 
 // CycleModels returns the abstract models of [Cycles.Fit].
-func (sys *System) CycleModels(r Reading, catchesUp bool) (models []*System) {
+func (sys *System) CycleModels(r ReadSet, catchesUp bool) (models []*System) {
 	c := sys.Cycles()
 	if c == nil || c.Fit == nil || r.Undeclared {
 		return nil

@@ -12,7 +12,7 @@ type Profiler interface {
 
 	// Bottlenecks returns at most two sentences, which name what keeps growing and what takes most of the work.
 	// No worker may run.
-	Bottlenecks(Ending) []string
+	Bottlenecks(SearchEnd) []string
 }
 
 // Effort counts what a search has done.
@@ -22,7 +22,7 @@ type Effort struct {
 }
 
 // Ending describes the end of a search to a Profiler.
-type Ending struct {
+type SearchEnd struct {
 	Effort
 	Stopped bool   // by a limit or an interrupt
 	Rules   []Rule // as the search has used them

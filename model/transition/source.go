@@ -33,9 +33,9 @@ type Source struct {
 	SkippedAssumptions []SourceWarning
 	// Slips returns the mistakes that hide something from a search. The argument says that this
 	// process has made the whole search. Otherwise Slips may examine some states by itself.
-	Slips func(isSearched bool) []Slip
+	Slips func(isSearched bool) []LintFinding
 	// OpenSuspects returns the mistakes that hide nothing in the states examined so far.
-	OpenSuspects func() []Slip
+	OpenSuspects func() []LintFinding
 	// Ambiguity returns nil unless a check must also cover the System that OtherSide loads.
 	Ambiguity func() *Ambiguity
 	OtherSide func() (*System, error)
@@ -278,7 +278,7 @@ type SourceFile struct {
 }
 
 // Slip is a mistake that hides steps or a violation from a search. One of its first three fields is set.
-type Slip struct {
+type LintFinding struct {
 	Variable string // an UNCHANGED discards the steps that assign this variable
 	Property string // this PROPERTY is a state predicate, which a state after the initial ones violates
 	Summary  string // describes any other mistake

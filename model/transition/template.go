@@ -21,14 +21,14 @@ type Template struct {
 	Layout reflect.Type
 
 	// Keeper is set for a TLA+ specification.
-	Keeper Keeper
+	Keeper ModuleCache
 
 	profile *profileSource // nil unless TemplateOf made the template
 }
 
 // A Keeper owns a loaded specification, and with it the values of all its searches.
 // A released specification is loaded again whenever it is used. A Keeper is safe for concurrent use.
-type Keeper interface {
+type ModuleCache interface {
 	// Get returns the *tla.Spec. It can fail only after Discard.
 	Get() (any, error)
 	// Definition returns where a property or an action is defined, without loading the specification.

@@ -6,6 +6,6 @@ import "mc/model"
 const UserFamily = "asked"
 
 // IsProgressKind reports whether the kind of a predicate, as a trace names it, is that of a progress claim.
-func IsProgressKind(kind string) bool {
+func IsLivenessKind(kind string) bool {
 	return kind == model.EventuallyAlways.String() || kind == model.TemporalFormula.String()
 }

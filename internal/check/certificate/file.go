@@ -254,7 +254,7 @@ func (f *File) Adopt(file string) *specfile.Spec {
 		s.Symmetry = specfile.On
 	}
 	for _, q := range f.Asked {
-		isProgress := func(p Property) bool { return p.Name == q.Name && transition.IsProgressKind(p.Kind) }
+		isProgress := func(p Property) bool { return p.Name == q.Name && transition.IsLivenessKind(p.Kind) }
 		s.Questions = append(s.Questions, predicate.Question{Name: q.Name, Goal: q.Goal, Text: q.Text, EventuallyAlways: slices.ContainsFunc(f.Properties, isProgress)})
 	}
 	s.Limits.Depth = f.MaxDepth

@@ -144,7 +144,7 @@ func (t *Target) Model() modes.Model {
 	if sys := t.System(); sys != nil {
 		checked, _ := sys.Select(t.Job.Options.Check) // The search reports the error.
 		for _, p := range checked {
-			if r := transition.ReadingOf(p); r != nil {
+			if r := transition.ReadSetOf(p); r != nil {
 				m.Read = append(m.Read, r.Constants...)
 			}
 		}

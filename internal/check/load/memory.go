@@ -10,8 +10,8 @@ import (
 	"mc/model/transition"
 )
 
-// keeperOf returns the Keeper of a TLA+ specification, or one that does nothing.
-func keeperOf(entry *registry.Entry) transition.Keeper {
+// keeperOf returns the ModuleCache of a TLA+ specification, or one that does nothing.
+func keeperOf(entry *registry.Entry) transition.ModuleCache {
 	if entry != nil && entry.Keeper() != nil {
 		return entry.Keeper()
 	}
@@ -27,13 +27,13 @@ func (noKeeper) Discard()          {}
 
 func (noKeeper) Definition(string) (string, int) { return "", 0 }
 
-// Definitions returns [transition.Keeper.Definition] of the target's specification.
+// Definitions returns [transition.ModuleCache.Definition] of the target's specification.
 func (t *Target) Definitions() func(property string) (file string, line int) {
 	return keeperOf(t.Entry).Definition
 }
 
 // Keeper controls when the target's specification is in memory. It does nothing unless the request has Releases.
-func (t *Target) Keeper() transition.Keeper {
+func (t *Target) Keeper() transition.ModuleCache {
 	if !t.releases {
 		return noKeeper{}
 	}
@@ -41,7 +41,7 @@ func (t *Target) Keeper() transition.Keeper {
 }
 
 // Keeper controls when the control's specification is in memory.
-func (c Control) Keeper() transition.Keeper { return keeperOf(c.Entry) }
+func (c Control) Keeper() transition.ModuleCache { return keeperOf(c.Entry) }
 
 // A waitingRoom is the memory for the specifications that are loaded before their search.
 // It saves a small suite from loading each of them twice.

@@ -128,7 +128,7 @@ func (h Host) ReadRun(dir string, parse func(args []string) *Request) (*SavedRun
 		return h.convertRun(dir, note, manifest, parse), nil
 	}
 	if run.Format != savedRunFormat {
-		return nil, &explorer.Foreign{Path: dir, What: "it has format " + run.Format + ", but this program reads " + savedRunFormat}
+		return nil, &explorer.RunMismatchError{Path: dir, What: "it has format " + run.Format + ", but this program reads " + savedRunFormat}
 	}
 	if run.Question != nil {
 		run.Reading.Builtin = builtin.ReleaseWith(run.Question.digests())
@@ -195,7 +195,7 @@ func (l *Loader) OpenRun(t Target) (_ *suite.RunDir, err error) {
 		}
 	}()
 	if manifest, _ := explorer.ReadRun(dir); manifest != nil && manifest.Sharded {
-		return nil, &explorer.Foreign{Path: dir, What: "the directory holds a sharded run"}
+		return nil, &explorer.RunMismatchError{Path: dir, What: "the directory holds a sharded run"}
 	}
 	_, err = l.ReadRun(dir, func([]string) *Request { return nil })
 	switch isEmpty := errors.As(err, new(*explorer.NothingToResume)); {
@@ -204,7 +204,7 @@ func (l *Loader) OpenRun(t Target) (_ *suite.RunDir, err error) {
 	case err != nil:
 		return nil, err
 	case stored == nil: // The request does not resume, or the run has appeared since it was read.
-		return nil, &explorer.Occupied{Dir: dir, Ended: d.HasVerdict()}
+		return nil, &explorer.RunExistsError{Dir: dir, Ended: d.HasVerdict()}
 	}
 	if err := stored.requireQuestion(now.Question); err != nil {
 		return nil, err
@@ -219,7 +219,7 @@ func (r *SavedRun) requireQuestion(now *Question) error {
 		return nil
 	}
 	if difference := r.Question.difference(now); difference != "" {
-		return &explorer.Foreign{Path: r.Dir, What: difference}
+		return &explorer.RunMismatchError{Path: r.Dir, What: difference}
 	}
 	return nil
 }

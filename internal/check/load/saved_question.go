@@ -122,7 +122,7 @@ func (q *Question) difference(now *Question) string {
 	case !slices.Equal(q.Without, now.Without):
 		return "the saved run disables different actions"
 	case !slices.Equal(q.Properties, now.Properties) && !fitsSmallerSize:
-		return "the saved run checks other properties: " + explorer.Named(q.Properties)
+		return "the saved run checks other properties: " + explorer.AbbreviateNames(q.Properties)
 	case q.Fairness != now.Fairness:
 		return "the saved run has a different fairness assumption"
 	case q.Symmetry != now.Symmetry:

@@ -263,7 +263,7 @@ func (e *Entry) search(ctx context.Context, job Job) (_ *report.Outcome, err err
 	doubts, isCoarse := job.Doubts, false
 	doubts.Suspected, job.Options = nil, withConstants(job.Options, in.Settings)
 	var timings *timingSearch
-	switch ctx = transition.WithDoubts(ctx, &doubts); job.Method {
+	switch ctx = transition.WithReductionFindings(ctx, &doubts); job.Method {
 	case Ordinary:
 		r, err = explorer.CheckSystem(ctx, readonly.WatchUnlessBuiltIn(m), job.Options)
 	case AnyTiming:

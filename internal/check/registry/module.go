@@ -36,7 +36,7 @@ func OfUnloadedModule(name string) *Entry {
 }
 
 // Keeper returns nil for a model in Go.
-func (e *Entry) Keeper() transition.Keeper { return e.template.Keeper }
+func (e *Entry) Keeper() transition.ModuleCache { return e.template.Keeper }
 
 // Module returns nil for a model in Go, and for a discarded specification that does not load without its effects.
 func (e *Entry) Module() *tla.Spec {

@@ -13,7 +13,7 @@ import (
 func PredicatesOf(f *traces.File) (list []predicate.Question) {
 	for _, q := range f.Asked {
 		isGoal := q.Kind == model.Reachable.String() || q.Kind == model.ReachableStep.String()
-		list = append(list, predicate.Question{Name: q.Name, Goal: isGoal, Text: q.Text, EventuallyAlways: transition.IsProgressKind(q.Kind)})
+		list = append(list, predicate.Question{Name: q.Name, Goal: isGoal, Text: q.Text, EventuallyAlways: transition.IsLivenessKind(q.Kind)})
 	}
 	return list
 }

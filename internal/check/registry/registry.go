@@ -137,7 +137,7 @@ type Job struct {
 	newGuide func(*transition.System) timing.Guide // may be nil
 
 	// Doubts has the audits that earlier searches of the same rules have failed.
-	Doubts transition.Doubts
+	Doubts transition.ReductionFindings
 
 	// NoSymmetry forbids symmetry reduction, also in the searches that use it without Options.Symmetry.
 	NoSymmetry bool

@@ -126,7 +126,7 @@ type aside struct {
 	OnOriginal *stepcheck.Result
 	Labels     []transition.Label // see guardsOf
 	Mode       *traces.ModeSetup
-	Wants      []transition.Want
+	Wants      []transition.NeededChange
 	Remaining  string       // the command in the verdict on the fix
 	Violation  *traces.File // its own aside follows those of the outcome's traces
 }

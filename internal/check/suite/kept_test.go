@@ -40,7 +40,7 @@ func arbitrary(r *rand.Rand, v reflect.Value) {
 	case json.RawMessage:
 		v.SetBytes(fmt.Appendf(nil, `{"n":%d,"t":"<&>"}`, r.IntN(1000)))
 		return
-	case *explorer.Kept:
+	case *explorer.SavedResult:
 		return // files of a run, which is not kept
 	}
 	switch v.Kind() {
@@ -108,7 +108,7 @@ func TestKept(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		same := cmp.Options{cmpopts.IgnoreUnexported(traces.File{}, traces.Source{}), cmpopts.IgnoreUnexported(explorer.Kept{}),
+		same := cmp.Options{cmpopts.IgnoreUnexported(traces.File{}, traces.Source{}), cmpopts.IgnoreUnexported(explorer.SavedResult{}),
 			cmpopts.IgnoreFields(report.TranslationWarning{}, "IsAmbiguity"),  // A search uses this field before it ends.
 			cmpopts.IgnoreFields(judge.Omission{}, "Separate", "IsAmbiguity")} // No search has a separate omission.
 		if diff := cmp.Diff(&out, got, same); diff != "" {

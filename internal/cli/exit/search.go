@@ -38,10 +38,10 @@ func Search(spec string, err error) error {
 func Shard(spec string, err error) error {
 	var (
 		nothing *explorer.NothingToResume
-		taken   *explorer.Taken
+		taken   *explorer.UnrelatedFilesError
 		busy    *explorer.Busy
-		none    *explorer.NoDirectory
-		foreign *explorer.Foreign
+		none    *explorer.CreateDirError
+		foreign *explorer.RunMismatchError
 		damaged *explorer.Damaged
 		text    string
 	)
@@ -49,7 +49,7 @@ func Shard(spec string, err error) error {
 	case errors.As(err, &nothing):
 		text = fmt.Sprintf("%s has no plan because mc shard init did not finish; repeat that command", nothing.Dir)
 	case errors.As(err, &taken):
-		text = fmt.Sprintf("%s is not empty: it contains %s; give a --run directory that is empty or does not exist", taken.Dir, explorer.Named(taken.Names))
+		text = fmt.Sprintf("%s is not empty: it contains %s; give a --run directory that is empty or does not exist", taken.Dir, explorer.AbbreviateNames(taken.Names))
 	case errors.As(err, &busy):
 		text = fmt.Sprintf("another process is using %s; repeat the command when it has finished", busy.Dir)
 	case errors.As(err, &none):
@@ -82,10 +82,10 @@ func RunDir(dir string, err error) error {
 // of the machine is an I/O error, and any other error is a fault of the model.
 func classify(err, text error) error {
 	switch {
-	case errors.As(err, new(*explorer.Foreign)), errors.As(err, new(*explorer.NothingToResume)), errors.As(err, new(*explorer.Occupied)),
-		errors.As(err, new(*explorer.Busy)), errors.As(err, new(*explorer.Taken)), errors.As(err, new(*explorer.Stray)),
-		errors.As(err, new(*explorer.NoDirectory)), errors.As(err, new(*explorer.Unsupported)),
-		errors.As(err, new(*explorer.NoPlace)) && errors.Is(err, syscall.ENOTDIR):
+	case errors.As(err, new(*explorer.RunMismatchError)), errors.As(err, new(*explorer.NothingToResume)), errors.As(err, new(*explorer.RunExistsError)),
+		errors.As(err, new(*explorer.Busy)), errors.As(err, new(*explorer.UnrelatedFilesError)), errors.As(err, new(*explorer.MissingManifestError)),
+		errors.As(err, new(*explorer.CreateDirError)), errors.As(err, new(*explorer.Unsupported)),
+		errors.As(err, new(*explorer.StoreFileError)) && errors.Is(err, syscall.ENOTDIR):
 		return text
 	case errors.Is(err, context.Canceled):
 		return &codedError{text, judge.Interrupted}
@@ -98,16 +98,16 @@ func classify(err, text error) error {
 // describe returns the message for an error of the engine.
 func describe(err error) string {
 	var (
-		foreign  *explorer.Foreign
+		foreign  *explorer.RunMismatchError
 		nothing  *explorer.NothingToResume
-		occupied *explorer.Occupied
+		occupied *explorer.RunExistsError
 		busy     *explorer.Busy
 		damaged  *explorer.Damaged
-		noPlace  *explorer.NoPlace
+		noPlace  *explorer.StoreFileError
 		disk     *explorer.DiskError
-		taken    *explorer.Taken
-		stray    *explorer.Stray
-		none     *explorer.NoDirectory
+		taken    *explorer.UnrelatedFilesError
+		stray    *explorer.MissingManifestError
+		none     *explorer.CreateDirError
 	)
 	if errors.As(err, &disk) {
 		checkpoint := disk.Remedy()
@@ -128,10 +128,10 @@ func describe(err error) string {
 	case errors.As(err, &occupied):
 		return fmt.Sprintf("%s contains an unfinished run; continue it with --resume, remove it with mc run discard %s, or choose another --dir", occupied.Dir, program.Quote(occupied.Dir))
 	case errors.As(err, &taken):
-		return fmt.Sprintf("%s is not a run directory: it contains %s; nothing was written; choose a new or empty --dir", taken.Dir, explorer.Named(taken.Names))
+		return fmt.Sprintf("%s is not a run directory: it contains %s; nothing was written; choose a new or empty --dir", taken.Dir, explorer.AbbreviateNames(taken.Names))
 	case errors.As(err, &stray):
 		return fmt.Sprintf("%s contains run files but no run.json: %s; the run cannot be resumed; "+
-			"remove the files with mc run discard %s, or choose another --dir", stray.Dir, explorer.Named(stray.Names), program.Quote(stray.Dir))
+			"remove the files with mc run discard %s, or choose another --dir", stray.Dir, explorer.AbbreviateNames(stray.Names), program.Quote(stray.Dir))
 	case errors.As(err, &busy):
 		return fmt.Sprintf("another process is using %s; wait for it or give another --dir", busy.Dir)
 	case errors.As(err, &damaged):

@@ -159,7 +159,7 @@ func AfterInterrupt(r *report.Report, inSuite bool, notRun int) string {
 }
 
 // RaiseShardLimit says how to continue a distributed run that a limit stopped. It returns "" for other runs.
-func RaiseShardLimit(dir string, s *explorer.Stand) string {
+func RaiseShardLimit(dir string, s *explorer.ShardStatus) string {
 	var limit string
 	switch twice := 2 * max(s.Used, s.Stopped.Limit); s.Stopped.Kind {
 	case explorer.MaxDepth:

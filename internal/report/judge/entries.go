@@ -98,7 +98,7 @@ func OfSlipsInActions(s *transition.Source) Omissions {
 	if s == nil {
 		return nil
 	}
-	needsStates := slices.ContainsFunc(s.OpenSuspects(), func(slip transition.Slip) bool { return slip.Property == "" })
+	needsStates := slices.ContainsFunc(s.OpenSuspects(), func(slip transition.LintFinding) bool { return slip.Property == "" })
 	return slices.DeleteFunc(OfSlips(s, !needsStates), func(m Omission) bool { return m.Property != "" })
 }
 
@@ -114,7 +114,7 @@ func OfOpenSuspects(s *transition.Source) Omissions {
 	return list
 }
 
-func ofSlips(slips []transition.Slip) (list Omissions) {
+func ofSlips(slips []transition.LintFinding) (list Omissions) {
 	for _, slip := range slips {
 		place := fmt.Sprintf("%s:%d", filepath.Base(slip.File), slip.Line)
 		m := Omission{Kind: AssignedUnchanged, Property: slip.Property, File: slip.File, Line: slip.Line, Detail: place + ": " + slip.Message}

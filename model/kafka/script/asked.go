@@ -34,9 +34,9 @@ func Ask(m *model.Model[kafka.State], v model.Values) (*predicate.Vocabulary, er
 	terms := make([]predicate.Term, len(a.terms))
 	for i, t := range a.terms {
 		terms[i] = t.Term
-		transition.ReadingOfTerm(&terms[i]).Symmetric = true // Each term takes its brokers as arguments.
+		transition.ReadSetOfTerm(&terms[i]).Symmetric = true // Each term takes its brokers as arguments.
 		if t.untracked && m != nil {
-			transition.ReadingOfTerm(&terms[i]).Untracked = t.missingSettings(m, v)
+			transition.ReadSetOfTerm(&terms[i]).Untracked = t.missingSettings(m, v)
 		}
 	}
 	return &predicate.Vocabulary{Terms: terms, Default: a.broker, Domains: []*predicate.Domain{a.broker, a.record},

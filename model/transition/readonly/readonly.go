@@ -41,8 +41,8 @@ func (w *watcher) property(name string, original transition.Property) transition
 	if transition.IsReducible(&original) {
 		transition.MarkReducible(&p)
 	}
-	if reading := transition.ReadingOf(&original); reading != nil {
-		transition.SetReading(&p, *reading)
+	if reading := transition.ReadSetOf(&original); reading != nil {
+		transition.DeclareReadSet(&p, *reading)
 	}
 	return p
 }

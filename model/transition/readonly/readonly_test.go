@@ -136,12 +136,12 @@ func TestWatchKeepsTheReductions(t *testing.T) {
 		return expand
 	}})
 	transition.MarkReducible(&sys.Properties[0])
-	transition.SetReading(&sys.Properties[1], transition.Reading{Details: 4})
+	transition.DeclareReadSet(&sys.Properties[1], transition.ReadSet{Details: 4})
 	watched := readonly.Watch(sys)
 	if watched.Abstract([]*transition.Property{&watched.Properties[0]}) == nil {
 		t.Error("the watched model has no abstraction")
 	}
-	if r := transition.ReadingOf(&watched.Properties[1]); r == nil || r.Details != 4 {
+	if r := transition.ReadSetOf(&watched.Properties[1]); r == nil || r.Details != 4 {
 		t.Errorf("the watched property has the reading %v", r)
 	}
 }
@@ -194,7 +194,7 @@ func TestShardedSearchNamesTheWriter(t *testing.T) {
 	if err := run.Init(); err != nil {
 		t.Fatal(err)
 	}
-	_, err = run.Next(t.Context(), explorer.Inline{States: 10})
+	_, err = run.Next(t.Context(), explorer.ShardOptions{States: 10})
 	wantWriter(t, err, "action Stay")
 }
 

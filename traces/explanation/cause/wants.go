@@ -120,7 +120,7 @@ func (t *trace) goals() (goals []goal) {
 }
 
 // goalsOf returns the goals that a change of a term stands for.
-func goalsOf(w transition.Want) (goals []goal) {
+func goalsOf(w transition.NeededChange) (goals []goal) {
 	g := goal{progress: risingTerms[w.Term], records: w.Elements}
 	if !w.Rises {
 		g = goal{progress: fallingTerms[w.Term]}

@@ -169,7 +169,7 @@ func TestCoarseModelReachesEveryViewWithRecoveries(t *testing.T) {
 		if err != nil {
 			continue // Two replicas are too few for its min ISR.
 		}
-		coarse := transition.Of(m).CycleModels(transition.Reading{}, false)[0]
+		coarse := transition.Of(m).CycleModels(transition.ReadSet{}, false)[0]
 		if !coarse.AbstractedBy().IsCoarse() {
 			t.Fatalf("%v has no coarse model", set)
 		}

@@ -31,7 +31,7 @@ func cycles(p *protocol.Protocol, rules []rule) *transition.Cycles {
 		},
 		Lifted:  "max_leader_epoch",
 		CatchUp: "Learn",
-		Fit: func(r transition.Reading, catchesUp bool) []*transition.Abstraction {
+		Fit: func(r transition.ReadSet, catchesUp bool) []*transition.Abstraction {
 			// A halt lowers the rank, and only an exact search audits every step. An elected broker
 			// that has not registered yet cannot become leader, which restoreFollowers does not allow for.
 			if !covered(p) || p.HaltsOutOfRange() || p.RestartInSteps {
@@ -109,7 +109,7 @@ func phaseOf(p *protocol.Protocol, s *protocol.State) phase {
 const outdatedDetails = detail.PastEpochs | detail.FollowerRoles | detail.DeposedChanges | detail.FailedShrinks
 
 // fitCycles implements transition.Cycles.Fit.
-func (a *abstractor) fitCycles(r transition.Reading, catchesUp bool) []*transition.Abstraction {
+func (a *abstractor) fitCycles(r transition.ReadSet, catchesUp bool) []*transition.Abstraction {
 	missesUpdates := a.IsrNewsLost || a.DeafWhileStopping // See HasMetadataUpdate.
 	if catchesUp && !missesUpdates {
 		r.Details &^= outdatedDetails

@@ -121,8 +121,8 @@ func hasRecords(term *predicate.Term) bool {
 	return term.Type.Of != nil && term.Type.Of.One == "record"
 }
 
-func readingOf(term *predicate.Term, primed bool) (r transition.Reading) {
-	r.AddTerm(*transition.ReadingOfTerm(term), primed)
+func readingOf(term *predicate.Term, primed bool) (r transition.ReadSet) {
+	r.AddTerm(*transition.ReadSetOfTerm(term), primed)
 	return r
 }
 
@@ -172,7 +172,7 @@ func (g *stateGraph) hashes(terms []*predicate.Term, swap int) []uint64 {
 // Those values decide every predicate that reads no other details than read.
 func (s *subject) missedSteps(t *testing.T, read, kept transition.Details) (missed int) {
 	p := s.asking(t, "true'").Properties[0]
-	transition.SetReading(&p, transition.Reading{Details: kept})
+	transition.DeclareReadSet(&p, transition.ReadSet{Details: kept})
 	fitted := s.sys.Coarse([]*transition.Property{&p})
 	isCoarse := fitted.AbstractedBy().Preserves != nil
 	now, next := s.termsWithin(read, false), s.termsWithin(read, true)

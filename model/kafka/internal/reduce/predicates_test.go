@@ -122,12 +122,12 @@ type tally struct {
 }
 
 // comparePredicates tries n predicates for each term, and n more with a prime. shortcut may change what they read.
-func (s *subject) comparePredicates(t *testing.T, r *rand.Rand, terms []predicate.Term, n int, shortcut func(*transition.Reading), total *tally) {
-	var chosen transition.Reading
+func (s *subject) comparePredicates(t *testing.T, r *rand.Rand, terms []predicate.Term, n int, shortcut func(*transition.ReadSet), total *tally) {
+	var chosen transition.ReadSet
 	graphs, a := map[string]*stateGraph{}, s.sys.Abstraction()
 	fit := a.Fit
 	defer func() { a.Fit = fit }()
-	a.Fit = func(reading transition.Reading, mayBeCoarse bool) *transition.Abstraction {
+	a.Fit = func(reading transition.ReadSet, mayBeCoarse bool) *transition.Abstraction {
 		shortcut(&reading)
 		chosen = reading
 		return fit(reading, mayBeCoarse)
@@ -141,7 +141,7 @@ func (s *subject) comparePredicates(t *testing.T, r *rand.Rand, terms []predicat
 		if reduced == nil {
 			reduced = sys.Abstract(own)
 		}
-		if isReduced := reduced != nil; isReduced != transition.ReadingOfTerm(term).Declared {
+		if isReduced := reduced != nil; isReduced != transition.ReadSetOfTerm(term).Declared {
 			t.Fatalf("%s is reduced: %v", text, isReduced)
 		}
 		if reduced == nil {
@@ -172,7 +172,7 @@ func TestRandomPredicatesKeepTheirVerdicts(t *testing.T) {
 	r, total := newRand(), tally{}
 	forEachSubject(t, r, func(s *subject) {
 		total.wrongPasses = nil
-		s.comparePredicates(t, r, s.words.Terms, testtier.Pick(1, 3), func(*transition.Reading) {}, &total)
+		s.comparePredicates(t, r, s.words.Terms, testtier.Pick(1, 3), func(*transition.ReadSet) {}, &total)
 		for _, text := range total.wrongPasses {
 			t.Errorf("%v: a wrong pass for %s", s.set, text)
 		}
@@ -185,18 +185,18 @@ func TestRandomPredicatesKeepTheirVerdicts(t *testing.T) {
 
 func TestRandomPredicatesRefuteShortcuts(t *testing.T) {
 	testtier.Long(t)
-	ignoring := func(d transition.Details) func(*transition.Reading) {
-		return func(r *transition.Reading) { r.Details = r.Details&^d | detail.PastEpochs }
+	ignoring := func(d transition.Details) func(*transition.ReadSet) {
+		return func(r *transition.ReadSet) { r.Details = r.Details&^d | detail.PastEpochs }
 	}
 	s := newSubject(t, merged(design, twoReplicas), unlimited)
 	for name, c := range map[string]struct {
 		term     string
-		shortcut func(*transition.Reading)
+		shortcut func(*transition.ReadSet)
 	}{
 		"each response is processed at once": {"hw", ignoring(detail.LateResponses)},
 		"an orphaned follower is idle":       {"follows", ignoring(detail.FollowerRoles)},
-		"a named record can be renamed":      {"log", func(r *transition.Reading) { r.NamesValue = false }},
-		"every predicate is coarse":          {"leaders", func(r *transition.Reading) { r.Details &^= detail.PastEpochs }},
+		"a named record can be renamed":      {"log", func(r *transition.ReadSet) { r.NamesValue = false }},
+		"every predicate is coarse":          {"leaders", func(r *transition.ReadSet) { r.Details &^= detail.PastEpochs }},
 	} {
 		terms := slices.DeleteFunc(slices.Clone(s.words.Terms), func(term predicate.Term) bool { return term.Name != c.term })
 		r, total := newRand(), tally{}
@@ -222,14 +222,14 @@ func TestCoarseSearchSuspectsWhatItOmits(t *testing.T) {
 		s := newSubject(t, merged(design, twoReplicas, set), unlimited)
 		a := s.sys.Abstraction()
 		fit := a.Fit
-		a.Fit = func(r transition.Reading, mayBeCoarse bool) *transition.Abstraction {
+		a.Fit = func(r transition.ReadSet, mayBeCoarse bool) *transition.Abstraction {
 			fitted := fit(r, mayBeCoarse)
 			fitted.Audit = nil
 			return fitted
 		}
-		var doubts transition.Doubts
+		var doubts transition.ReductionFindings
 		o := explorer.Options{Check: []string{"own"}, Search: transition.CoarseSearch, Workers: 1}
-		if _, err := explorer.CheckSystem(transition.WithDoubts(t.Context(), &doubts), s.asking(t, text), o); err != nil || doubts.Suspected == nil {
+		if _, err := explorer.CheckSystem(transition.WithReductionFindings(t.Context(), &doubts), s.asking(t, text), o); err != nil || doubts.Suspected == nil {
 			t.Errorf("%s is no suspect (error: %v)", text, err)
 		}
 	}

@@ -9,7 +9,7 @@ type Details uint32
 
 // TermReading declares the details on which a term of predicates depends.
 // The zero value declares nothing, and allows no reduction.
-type TermReading struct {
+type TermReadSet struct {
 	Untracked string // if the state omits the value, the settings that add it
 
 	Declared bool
@@ -24,17 +24,17 @@ type TermReading struct {
 }
 
 // TermDeclaration holds a TermReading. A predicate.Term embeds it, which adds nothing to the public API.
-type TermDeclaration struct{ reading TermReading }
+type TermDeclaration struct{ reading TermReadSet }
 
-func (d *TermDeclaration) termReading() *TermReading { return &d.reading }
+func (d *TermDeclaration) termReading() *TermReadSet { return &d.reading }
 
 // ReadingOfTerm returns the declaration in a *predicate.Term.
-func ReadingOfTerm(term interface{ termReading() *TermReading }) *TermReading {
+func ReadSetOfTerm(term interface{ termReading() *TermReadSet }) *TermReadSet {
 	return term.termReading()
 }
 
 // Reading is what some predicates read.
-type Reading struct {
+type ReadSet struct {
 	Details    Details
 	Undeclared bool // some term has no declaration
 	NamesValue bool // a predicate names a value that is no participant, such as a record
@@ -49,18 +49,18 @@ type Reading struct {
 type Equation struct{ Text, Argument string }
 
 // AddTerm adds one use of a term.
-func (r *Reading) AddTerm(t TermReading, primed bool) {
-	r.Add(Reading{Details: t.Details, Undeclared: !t.Declared, Asymmetric: !t.Symmetric})
+func (r *ReadSet) AddTerm(t TermReadSet, primed bool) {
+	r.Add(ReadSet{Details: t.Details, Undeclared: !t.Declared, Asymmetric: !t.Symmetric})
 	if primed {
 		r.Details |= t.Primed
 	}
 	if t.Constant != "" {
-		r.Add(Reading{Constants: []string{t.Constant}})
+		r.Add(ReadSet{Constants: []string{t.Constant}})
 	}
 }
 
 // Add adds what other predicates read.
-func (r *Reading) Add(other Reading) {
+func (r *ReadSet) Add(other ReadSet) {
 	r.Details |= other.Details
 	r.Undeclared = r.Undeclared || other.Undeclared
 	r.NamesValue = r.NamesValue || other.NamesValue
@@ -69,12 +69,12 @@ func (r *Reading) Add(other Reading) {
 }
 
 // Observes reports whether the abstract model preserves a state predicate with the given reading.
-func (a *Abstraction) Observes(r Reading) bool {
+func (a *Abstraction) Observes(r ReadSet) bool {
 	return !r.Undeclared && r.Details&^a.Observable == 0
 }
 
 // SetReading declares what p reads. Replacing the predicate of p removes the declaration.
-func SetReading(p *Property, r Reading) {
+func DeclareReadSet(p *Property, r ReadSet) {
 	m := markOf(p)
 	m.reading = &r
 	setMark(p, m)
@@ -83,14 +83,14 @@ func SetReading(p *Property, r Reading) {
 func setMark(p *Property, m mark) { *untyped.Reducible(p) = m }
 
 // ReadingOf returns the declaration of [SetReading], or nil.
-func ReadingOf(p *Property) *Reading { return markOf(p).reading }
+func ReadSetOf(p *Property) *ReadSet { return markOf(p).reading }
 
 // A mark holds the declarations about a property.
 type mark struct {
 	predicates any // the functions for which the declarations are valid
 	reducible  bool
-	reading    *Reading // nil unless the property is a user's predicate or a liveness property
-	wants      func(Ptr) []Want
+	reading    *ReadSet // nil unless the property is a user's predicate or a liveness property
+	wants      func(Ptr) []NeededChange
 }
 
 func markOf(p *Property) mark {

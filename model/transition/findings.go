@@ -10,7 +10,7 @@ import (
 // Doubts is what reduced searches have found against a pass, apart from counterexamples. A search
 // that a limit stops has no verdict for that evidence, so a caller that combines searches needs it.
 // Only one search at a time may use a Doubts.
-type Doubts struct {
+type ReductionFindings struct {
 	// Suspected names the invariants that an abstract or a coarse model violates.
 	Suspected []string
 
@@ -29,7 +29,7 @@ type CoarseAuditError struct{ Err error }
 func (e *CoarseAuditError) Error() string { return e.Err.Error() }
 
 // FailAudit records a failed audit. It ignores nil.
-func (d *Doubts) FailAudit(err error) {
+func (d *ReductionFindings) FailAudit(err error) {
 	if d.Coarse == nil {
 		d.Coarse = err
 	}
@@ -41,14 +41,14 @@ func (d *Doubts) FailAudit(err error) {
 type doubtsKey struct{}
 
 // WithDoubts returns a context whose searches read and update d.
-func WithDoubts(ctx context.Context, d *Doubts) context.Context {
+func WithReductionFindings(ctx context.Context, d *ReductionFindings) context.Context {
 	return context.WithValue(ctx, doubtsKey{}, d)
 }
 
 // DoubtsOf returns the Doubts of a context, or new ones.
-func DoubtsOf(ctx context.Context) *Doubts {
-	if d, ok := ctx.Value(doubtsKey{}).(*Doubts); ok {
+func ReductionFindingsOf(ctx context.Context) *ReductionFindings {
+	if d, ok := ctx.Value(doubtsKey{}).(*ReductionFindings); ok {
 		return d
 	}
-	return new(Doubts)
+	return new(ReductionFindings)
 }

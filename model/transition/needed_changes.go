@@ -10,7 +10,7 @@ import (
 
 // A Want is a change of a term that would bring a false predicate closer to being true.
 // A part of a property that is declared for each participant has no Term, and that participant as its argument.
-type Want struct {
+type NeededChange struct {
 	Term     string
 	Args     []string
 	Rises    bool     // a number rises, a condition becomes true, or the value gains Elements; otherwise the opposite
@@ -22,14 +22,14 @@ type Want struct {
 }
 
 // SetWants declares how to find the wants of a liveness property in a state in which its predicate is false.
-func SetWants(p *Property, wants func(Ptr) []Want) {
+func SetNeededChanges(p *Property, wants func(Ptr) []NeededChange) {
 	m := markOf(p)
 	m.wants = wants
 	setMark(p, m)
 }
 
 // WantsOf returns what a property waits for in the cycle of its counterexample, or nil if that is unknown.
-func WantsOf(p *Property, lasso *Lasso) (wants []Want) {
+func NeededChangesOf(p *Property, lasso *Lasso) (wants []NeededChange) {
 	cycle := []State{Path{Start: lasso.Start, Steps: lasso.Steps[:lasso.Loop]}.Last()}
 	for _, step := range lasso.Steps[lasso.Loop:] {
 		cycle = append(cycle, step.After)
@@ -45,7 +45,7 @@ func WantsOf(p *Property, lasso *Lasso) (wants []Want) {
 	}
 	for k := range p.Each {
 		if i, step := firstFalse(&p.Each[k], cycle, lasso.Loop); i >= 0 {
-			wants = append(wants, Want{Args: []string{p.Each[k].Name}, UndoneIn: step})
+			wants = append(wants, NeededChange{Args: []string{p.Each[k].Name}, UndoneIn: step})
 		}
 	}
 	return wants
