@@ -85,13 +85,21 @@ func typedResult[S comparable](r *Result[transition.State]) *Result[S] {
 		out := &typed.Properties[i]
 		out.Path = transition.TypedPath[S](p.Path)
 		if p.Run != nil {
-			out.Run.Lasso = transition.TypedLasso[S](p.Run.Lasso)
+			out.Run.Lasso = typedLasso[S](p.Run.Lasso)
 		}
 		if p.Excuse != nil {
-			out.Excuse.Lasso = transition.TypedLasso[S](p.Excuse.Lasso)
+			out.Excuse.Lasso = typedLasso[S](p.Excuse.Lasso)
 		}
 	}
 	return typed
+}
+
+// typedLasso is the inverse of transition.LassoOf.
+func typedLasso[S comparable](l *transition.Lasso) *model.Lasso[S] {
+	if l == nil {
+		return nil
+	}
+	return &model.Lasso[S]{Path: *transition.TypedPath[S](&l.Path), Loop: l.Loop}
 }
 
 // FileUse is what a run has had on disk, in bytes.

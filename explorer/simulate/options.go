@@ -45,8 +45,9 @@ type Options struct {
 	// Progress, if set, is called after each round.
 	Progress func(walks, steps uint64)
 
-	// Visit, if set, receives the walks.
-	Visit transition.WalkVisitor
+	// Visit, if set, receives each walk that no violation ends, on the goroutine of its worker.
+	// An error ends the simulation.
+	Visit func(sys *transition.System, walk uint64, path *transition.Path) error
 
 	_ struct{}
 }

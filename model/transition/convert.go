@@ -117,14 +117,6 @@ func LassoOf[S comparable](l *model.Lasso[S]) *Lasso {
 	return &Lasso{Path: *PathOf(&l.Path), Loop: l.Loop}
 }
 
-// TypedLasso is the inverse of [LassoOf].
-func TypedLasso[S comparable](l *Lasso) *model.Lasso[S] {
-	if l == nil {
-		return nil
-	}
-	return &model.Lasso[S]{Path: *TypedPath[S](&l.Path), Loop: l.Loop}
-}
-
 // TemplateOf returns the untyped form of t.
 func TemplateOf[S comparable](t model.Template[S]) Template {
 	build := t.New

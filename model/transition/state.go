@@ -44,9 +44,6 @@ func ArrayState[T ~uint32](elements []T) State {
 	return newState(PtrOf(unsafe.SliceData(elements)), 4*uintptr(len(elements)))
 }
 
-// ElementsOf is the inverse of ArrayState. The caller must not modify the result.
-func ElementsOf[T ~uint32](s State, n int) []T { return unsafe.Slice(As[T](s.Ptr()), n) }
-
 // Ptr returns the address of the state, which the caller must not modify.
 func (s State) Ptr() Ptr { return Ptr(unsafe.Pointer(unsafe.StringData(s.padded))) }
 

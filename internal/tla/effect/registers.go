@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unsafe"
 
 	"mc/internal/tla/value"
 	"mc/model/transition"
@@ -253,7 +254,7 @@ func trace(c *Call) val {
 	var records []val
 	if st := c.status(); st.Level > 1 {
 		for _, s := range st.Predecessors() {
-			records = append(records, c.StateRecord(h, transition.ElementsOf[val](s, len(c.Variables))))
+			records = append(records, c.StateRecord(h, valuesOf(s, len(c.Variables))))
 		}
 	}
 	return h.Tuple(append(records, last)...)
@@ -275,3 +276,6 @@ func toTrace(c *Call) val {
 	}
 	return h.Tuple(states...)
 }
+
+// valuesOf is the inverse of transition.ArrayState. The caller must not modify the result.
+func valuesOf(s transition.State, n int) []val { return unsafe.Slice(transition.As[val](s.Ptr()), n) }
