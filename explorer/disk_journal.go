@@ -15,8 +15,10 @@ import (
 	"mc/explorer/internal/runs"
 )
 
-// A Journal holds named records in a subdirectory of a run directory. The searches in that run
-// directory leave it alone. Each record has a checksum, and is replaced atomically.
+// Journal stores named JSON records in a subdirectory of a run directory. A caller that runs
+// several searches in one run directory can record their results there, so that it need not repeat
+// them after an interruption. The searches themselves never change the journal. Each record has a
+// checksum, and is replaced atomically. mc uses a journal to resume a suite of specs.
 type Journal struct {
 	dir    string
 	unlock func()
@@ -27,13 +29,18 @@ type journalRecord struct {
 	Value json.RawMessage
 }
 
-// ReadJournal returns the journal of a run directory for reading. The journal need not exist.
+// ReadJournal returns the journal of the run directory dir, for reading only. ReadJournal takes no
+// lock, and the journal need not exist.
 func ReadJournal(dir string) *Journal {
 	return &Journal{dir: filepath.Join(dir, runs.JournalDir), unlock: func() {}}
 }
 
-// OpenJournal creates the journal of a run directory if necessary, and locks it.
-// It refuses a directory that holds unrelated files and no run.
+// OpenJournal locks the journal of the run directory dir for writing, and first creates the
+// directory and the journal if necessary. The caller must close the journal.
+//
+// OpenJournal rejects a directory that holds unrelated files and no run. The error is a [*Busy] if
+// another process has locked the journal. If the file system has no locks, OpenJournal passes a
+// warning to warn.
 func OpenJournal(dir string, warn func(string)) (*Journal, error) {
 	disk, j := runs.OS{}, ReadJournal(dir)
 	if err := makeRunDirectory(disk, dir); err != nil {
@@ -62,8 +69,9 @@ func OpenJournal(dir string, warn func(string)) (*Journal, error) {
 
 func (j *Journal) file(name string) string { return filepath.Join(j.dir, name+".json") }
 
-// Get reads a record into value, and reports whether this build of the program wrote it.
-// The error is fs.ErrNotExist if there is no such record.
+// Get decodes the named record into value, as json.Unmarshal does. The result isOwn reports whether
+// the same build of the program wrote the record. The error is fs.ErrNotExist if the record does
+// not exist, and a [*Damaged] if it is corrupt.
 func (j *Journal) Get(name string, value any) (isOwn bool, err error) {
 	var record journalRecord
 	err = runs.ReadSummary(runs.OS{}, j.file(name), &record)
@@ -79,7 +87,8 @@ func (j *Journal) Get(name string, value any) (isOwn bool, err error) {
 	return err == nil && record.Build == build.Current().ID, err
 }
 
-// Put returns when the record is on stable storage.
+// Put encodes value as JSON, and stores it as the named record in place of any earlier one. Put
+// returns once the record is on stable storage.
 func (j *Journal) Put(name string, value any) error {
 	text, err := json.Marshal(value)
 	if err != nil {
@@ -88,7 +97,7 @@ func (j *Journal) Put(name string, value any) error {
 	return runs.WriteManifest(runs.OS{}, j.file(name), journalRecord{build.Current().ID, text})
 }
 
-// Delete removes a record if it exists.
+// Delete removes the named record. A missing record is not an error.
 func (j *Journal) Delete(name string) error {
 	if err := os.Remove(j.file(name)); !errors.Is(err, fs.ErrNotExist) {
 		return err
@@ -102,7 +111,8 @@ func (j *Journal) Close() {
 	j.unlock = func() {}
 }
 
-// Remove closes the journal and deletes it. It returns the names of the deleted records.
+// Remove deletes all records and the journal's directory, and closes the journal. It returns the
+// paths of the deleted records, relative to the run directory.
 func (j *Journal) Remove() (removed []string, err error) {
 	defer j.Close()
 	names, err := runs.OS{}.ReadDir(j.dir)
@@ -121,7 +131,8 @@ func (j *Journal) Remove() (removed []string, err error) {
 	return removed, err
 }
 
-// DiscardAll is [Discard] for a run directory that may have a journal.
+// DiscardAll deletes the saved run in dir, as [Discard] does, and also deletes the directory's
+// [Journal] if it has one.
 func DiscardAll(dir string) (*Discarded, error) {
 	there, err := runs.Look(runs.OS{}, dir)
 	if err != nil || !there.Journal {

@@ -15,19 +15,23 @@ import (
 	"mc/internal/base/builtin"
 )
 
-// Kept is the result of a run in its directory.
+// SavedResult refers to the result of a finished search that remains in its run directory because
+// Options.Keep was set. If the program crashes before it has reported the result, it can resume the
+// run and get the result without a second search. Call [SavedResult.Release] once the result is no
+// longer needed.
 type SavedResult struct {
+	// Dir is the run directory.
 	Dir string
 
-	// Whole says that the result can be had again from the directory. It is
-	// false if it could not be written; what was saved before is there.
+	// Whole reports whether the final result was written to the directory. If that write failed,
+	// the directory still holds the data that the search had saved earlier.
 	Whole bool
 
 	clear func() error
 }
 
-// Release removes the files of the run: its result is where it is to be. A nil
-// Kept has none.
+// Release deletes the files of the run. Call it after you have printed or stored the result.
+// Release does nothing if k is nil.
 func (k *SavedResult) Release() error {
 	if k == nil {
 		return nil
@@ -35,27 +39,39 @@ func (k *SavedResult) Release() error {
 	return k.clear()
 }
 
-// SavedRun is what a directory says of the run that it holds.
+// SavedRun describes the search that a run directory holds. [ReadRun] returns it, so that a program
+// can show a run's progress, or rebuild its model before it resumes the run.
 type SavedRun struct {
-	Dir     string
-	Note    string // see Options.Note
-	Model   string // empty if the manifest does not record it
-	Begun   bool   // nothing of it was saved yet
-	Ended   bool   // its search is over: resuming it gives the result
-	States  uint64 // distinct, over complete levels
-	Depth   int    // levels found
+	// Dir is the run directory.
+	Dir string
+	// Note is the Options.Note of the search.
+	Note string
+	// Model is the name of the model. It is empty if the manifest does not record the name.
+	Model string
+	// Begun is true if the search has started, but has not yet saved any states.
+	Begun bool
+	// Ended is true if the search has finished, so that resuming it just returns the result.
+	Ended bool
+	// States is the number of distinct states in the complete levels.
+	States uint64
+	// Depth is the number of levels that the search has found.
+	Depth int
+	// Elapsed is the time for which the search had run when it was saved.
 	Elapsed time.Duration
-	Sharded bool // the run is sharded; Shards.Stand reports its progress
+	// Sharded is true for a sharded run. The Stand method of [Shards] reports the progress of such
+	// a run.
+	Sharded bool
 
-	// BuiltinRelease is the earlier release of the program whose built-in TLA+ files
-	// the run checks. It is empty unless those files have changed since.
+	// BuiltinRelease names the earlier release of mc whose built-in TLA+ files the run checks. It
+	// is empty unless those files differ from the ones in this release.
 	BuiltinRelease string
 
 	properties string // one name on each line; a slice would make the type incomparable
 	constants  *map[string]string
 }
 
-// Constants returns the constants of the run under the names that its manifest has, or nil if it records none.
+// Constants returns the model constants that the run recorded, or nil if it recorded none. The keys
+// are the names that the constants had when the run was saved.
 func (r *SavedRun) Constants() map[string]string {
 	if r.constants == nil {
 		return nil
@@ -63,13 +79,15 @@ func (r *SavedRun) Constants() map[string]string {
 	return *r.constants
 }
 
-// Properties returns the properties that the run checks, if its manifest records them.
+// Properties returns the names of the properties that the run checks. The list is empty if the
+// manifest does not record them.
 func (r *SavedRun) Properties() []string {
 	return strings.FieldsFunc(r.properties, func(c rune) bool { return c == '\n' })
 }
 
-// ReadRun reads the manifest of a run directory. Where there is none, the error
-// is *NothingToResume, or *Stray if files of a run lie there without it.
+// ReadRun describes the search that is saved in the run directory dir, without resuming it. If the
+// directory has no manifest, the error is a [*MissingManifestError] if other files of a run are
+// present, and otherwise a [*NothingToResume].
 func ReadRun(dir string) (*SavedRun, error) {
 	c, err := readSummary(runs.OS{}, dir)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -109,16 +127,20 @@ func surveyRun(disk runs.Disk, dir string) (*runs.Survey, error) {
 	return there, nil
 }
 
-// Discarded is what Discard did.
+// Discarded lists the files that [Discard] or [DiscardAll] found in a run directory.
 type Discarded struct {
+	// Removed names the files that were deleted.
 	Removed []string
-	Kept    []string // not of a run
+	// Kept names the files that were left in place because they do not belong to a run.
+	Kept []string
 }
 
-// Discard removes the run that a directory holds, also one whose manifest is
-// damaged, missing, or of another version, and nothing else: files are known by
-// name and by how they begin. The empty lock stays. If there is nothing of a run,
-// the error is *NothingToResume.
+// Discard deletes the saved run in dir, so that a new search can use the directory. It works even
+// if the manifest is damaged, is missing, or comes from another version of mc.
+//
+// Discard recognizes the files of a run by their names and their first bytes, and deletes no other
+// file. The empty lock file remains. If the directory has no file of a run, the error is a
+// [*NothingToResume].
 func Discard(dir string) (*Discarded, error) {
 	disk := runs.OS{}
 	there, err := surveyRun(disk, dir)

@@ -8,7 +8,8 @@
 //		fmt.Println(p.Name, p.Verdict, p.Witness) // p.Path is the counterexample.
 //	}
 //
-// To print or save a counterexample, pass its path to traces.Record.
+// To print or save a counterexample, pass its path to traces.Record. To check a TLA+
+// specification, call [CheckSystem].
 //
 // # Options
 //
@@ -23,7 +24,8 @@
 //
 // # Guarantees
 //
-// The default search is breadth-first, so counterexamples are as short as possible.
+// The default search is breadth-first, so counterexamples are as short as possible. A level is
+// the set of states at one depth. To expand a state is to generate its successors.
 //
 //  1. The initial states form level 1.
 //  2. The search checks each state of a level against the undecided properties, and
@@ -42,28 +44,35 @@
 // search that stops early reports only complete levels. A state that several actions
 // reach in one level counts as new for the first of them.
 //
-// The default store keeps whole states and cannot miss one. Stores that keep hashes use
-// less memory and report the probability of a missed state. With Options.Dir, states move
-// to disk when memory runs short, and a search can be resumed. Only timeouts, interrupts
-// and hash collisions can change a result.
+// The default store keeps complete states and cannot miss one. Stores that keep fingerprints use
+// less memory and report the probability of a missed state. Only timeouts, interrupts and hash
+// collisions can change a result.
 //
 // Depth-first and guided search can find deep bugs sooner. They visit the same states,
 // but have no levels and may return longer counterexamples.
 //
-// A TLA+ specification is searched in the order that TLC uses with one worker. The first
-// violation and the first predecessor then replace the smallest ones.
+// A TLA+ specification is searched in the order that TLC uses with one worker. The search then
+// reports the first violation and the first predecessor, instead of the smallest ones.
 //
 // # Liveness
 //
 // Check evaluates liveness properties on the graph of expanded states, under their
 // fairness assumptions. A counterexample (PropertyResult.Run) is a shortest prefix
 // followed by a cycle. If a property holds only because a fault bound is used up, its
-// Excuse says so. An incomplete search never reports that a liveness property holds.
+// [Excuse] says so. An incomplete search never reports that a liveness property holds.
 //
 // # Memory
 //
 // States are stored outside the Go heap and counted before they are allocated, so
 // Options.Memory applies to every search order and store. The process needs about 20 MB
 // more. The default limit depends on the free memory of the machine or container.
+//
+// # Saved and sharded runs
+//
+// A run is a search that keeps its files in a directory, the run directory (Options.Dir). A run
+// moves states to disk when memory is short, and saves checkpoints from which Options.Resume
+// continues it. The manifest is the file that describes the run. [ReadRun] inspects a run, and
+// [Discard] deletes one. [Shards] divides one search among many processes.
+//
 // docs/internals/engine.md describes the implementation.
 package explorer

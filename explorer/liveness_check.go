@@ -40,32 +40,49 @@ type fate struct {
 	unconfirmed bool // a cycle violates the property, but it may exist only because states are merged
 }
 
-// RunResult is a run that goes on for ever and breaks a claim.
+// RunResult is a counterexample to a liveness property. The counterexample is an infinite trace,
+// which consists of a prefix and a cycle that repeats forever.
 type RunResult[S comparable] struct {
-	Lasso    *model.Lasso[S]
+	// Lasso holds the prefix and the cycle.
+	Lasso *model.Lasso[S]
+	// Evidence explains how the cycle satisfies each fairness condition.
 	Evidence []model.Evidence
-	Shortest bool // of the lassos with a stem as short, none has a shorter loop
+	// Shortest is true if no counterexample with an equally short prefix has a shorter cycle.
+	Shortest bool
 }
 
-// Excuse is what keeps a claim only because budgets are spent, or because the
-// constraint cuts: runs that would break it, if they were not waiting for what
-// is forbidden.
+// Excuse explains why a liveness property holds only within bounds. The model has an infinite trace
+// that makes no progress, but only because a fault bound or the state constraint blocks a step that
+// fairness requires. The search does not count such a trace as a counterexample. With larger
+// bounds, the trace may either make progress or become a real counterexample.
 type Excuse[S comparable] struct {
-	Sets       int      // strongly connected sets of states in which such runs go on
-	Budgets    []string // that they wait for
-	Constraint bool     // a step that they wait for leaves the constraint
+	// Sets is the number of strongly connected components of the state graph in which such traces
+	// cycle. It is 0 if the search has not counted them.
+	Sets int
+	// Budgets names the constants of the bounds that block the required steps.
+	Budgets []string
+	// Constraint is true if a required step leads to a state outside the state constraint.
+	Constraint bool
+	// RunResult is one such trace.
 	RunResult[S]
 }
 
-// GraphUse is what the graph for claims about runs took.
+// GraphUse gives the size and the cost of the state graph on which a search has checked its
+// liveness properties.
 type GraphUse struct {
-	Edges   uint64 // steps between different states, each pair once
-	Kept    bool   // they were kept; otherwise they were generated again
-	Bytes   uint64
+	// Edges is the number of pairs of different states that a step connects.
+	Edges uint64
+	// Kept is true if the edges were stored in memory. Otherwise the check generated them again
+	// whenever it needed them.
+	Kept bool
+	// Bytes is the memory that the graph used.
+	Bytes uint64
+	// Elapsed is the time that building the graph and checking the properties took.
 	Elapsed time.Duration
 }
 
-// PerEdge is the memory for an edge, that for its state included.
+// PerEdge returns the graph's memory in bytes, including that of its states, divided by the number
+// of edges.
 func (u *GraphUse) PerEdge() float64 { return float64(u.Bytes) / float64(max(1, u.Edges)) }
 
 // temporal are the claims about runs to be decided, and what these are made of.
@@ -223,7 +240,7 @@ func (g *group) decide(s *search, of *graph.Graph) error {
 	})
 }
 
-// String says why a claim holds only within bounds.
+// String returns a sentence that names the bounds or the constraint that block progress.
 func (e *Excuse[S]) String() string { return excuseText(e.Budgets, e.Constraint, e.Sets) }
 
 func excuseText(budgets []string, constraint bool, sets int) string {

@@ -12,97 +12,122 @@ import (
 	"mc/model/transition"
 )
 
-// Options say what to check and within which limits. The zero value checks
-// the model's default properties on every processor, without limits.
+// Options selects the properties that a search checks, and sets the search's limits and algorithm.
+// The zero value checks the model's default properties breadth-first on every processor, with no
+// limit except the memory limit of [DefaultMemory].
 type Options struct {
-	// Workers is the number of goroutines that expand states; 0 means one per
-	// processor.
+	// Workers is the number of goroutines that expand states, at most 1024. Zero means one for each
+	// processor, or just one if the search order is not parallel.
 	Workers int
-	// Check names the properties to decide, model.DeadlockName among them; nil
-	// means all that are not OnRequest, an empty slice none.
+	// Check names the properties to check. Include model.DeadlockName to check for deadlock. Nil
+	// selects every property of the model that is not marked OnRequest. An empty slice that is not
+	// nil selects no property.
 	Check []string
-	// Fairness names the set of the model's that claims about runs are decided
-	// under, model.NoFairness among them; empty means each claim's own.
+	// Fairness names the model's fairness assumption under which to check all liveness properties.
+	// Use model.NoFairness to assume nothing. If Fairness is empty, each property uses its own
+	// assumption.
 	Fairness string
-	// KeepGoing explores the whole space even when every property is decided,
-	// for its counts. The traces are the same.
+	// KeepGoing makes the search visit all states even after every property is decided, so that the
+	// counts cover the entire state space. The counterexamples do not change.
 	KeepGoing bool
-	// StopAtFirst ends the search when a safety property is violated. The properties
-	// that remain open are inconclusive. KeepGoing and Continue override it.
+	// StopAtFirst ends the search as soon as one safety property is violated. The properties that
+	// are still undecided become inconclusive. KeepGoing and Continue override StopAtFirst.
 	StopAtFirst bool
-	// SupersededBy maps an invariant to another one whose counterexample is preferred. Once that one
-	// is violated, the search does not wait for the first, and the result omits it.
-	// An invariant that is itself a key supersedes no other. A run that is resumed with
-	// a different map checks its saved states again.
+	// SupersededBy maps the name of an invariant to the name of another invariant whose
+	// counterexample you prefer. Once the preferred invariant is violated, the search does not wait
+	// for a verdict on the other one, and omits it from the result. An invariant that is itself a
+	// key of the map supersedes no other. If you resume a run with a different map, the search
+	// checks its saved states again.
 	SupersededBy map[string]string
-	// Continue keeps going, and counts for each property all states or steps that
-	// decide it: PropertyResult.Breaks. The traces are the same.
+	// Continue implies KeepGoing, and also counts all the states or steps that violate each
+	// property or satisfy each goal. The counts appear in PropertyResult.Breaks. The
+	// counterexamples do not change.
 	Continue bool
-	// Coverage counts what rules and premises came to: Result.Coverage.
+	// Coverage makes the search count how often each action was enabled, and how often the premise
+	// of each property was true. The counts appear in Result.Coverage.
 	Coverage bool
-	// Sums adds up the states of every level, in a second pass: Result.Sums.
+	// Sums makes the search compute a checksum of the states of each level, in a second pass. The
+	// checksums appear in Result.Sums. Certificates use them to show that two searches found the
+	// same states.
 	Sums bool
-	// SumLayout is the state layout that a certificate records for its sums. Empty
-	// selects the model's own layout, which sharded runs always use.
+	// SumLayout is the description of a state's fields that a certificate has recorded with its
+	// checksums. Set it to get checksums that are comparable with that certificate's. If SumLayout
+	// is empty, the search uses the model's own layout. A sharded run always uses that layout.
 	SumLayout string
-	// EagerFairness evaluates every fairness condition in every state; see [PropertyResult.SkippedFairness].
+	// EagerFairness makes a liveness check evaluate every fairness condition in every state, even
+	// where the condition cannot affect the verdict. See [PropertyResult.SkippedFairness].
 	EagerFairness bool
-	// Symmetry explores one state of each orbit of the model's Canonical. The search audits the
-	// SYMMETRY of a TLA+ specification, and repeats without it if it is unsound; see [Result.Asymmetry].
+	// Symmetry turns on symmetry reduction. The search then treats two states as equal if the
+	// model's Canonical function maps them to the same state. For a TLA+ specification, the search
+	// also tests whether the SYMMETRY is sound, and searches again without it if the test fails.
+	// See [Result.Asymmetry].
 	Symmetry bool
-	// OnUnreduced, if set, receives Result.Asymmetry when the search without the symmetry starts.
+	// OnUnreduced, if set, is called when that second search without symmetry starts. Its argument
+	// is the text of Result.Asymmetry.
 	OnUnreduced func(asymmetry string)
 
-	MaxDepth  int           // levels to expand; 0 means no limit
-	MaxStates uint64        // distinct states; 0 means no limit
-	Timeout   time.Duration // 0 means no limit
-	// Memory is bytes for all that is kept of states. 0 means as many as
-	// DefaultMemory tells, NoLimit as many as the system gives.
+	// MaxDepth limits the depth of the search. The search checks the states at that depth, but does
+	// not expand them. An initial state has depth 1. Zero means no limit.
+	MaxDepth int
+	// MaxStates stops the search once it has found more than this number of distinct states. The
+	// search may first complete its current level. Zero means no limit.
+	MaxStates uint64
+	// Timeout stops the search after this much time. Zero means no limit.
+	Timeout time.Duration
+	// Memory limits the bytes that the search uses to store states. Zero selects the limit of
+	// [DefaultMemory], and [NoLimit] removes the limit.
 	Memory uint64
 
-	// Search is the order, one of Searches; BreadthFirst is the default.
+	// Search names the order in which the search visits states. [Searches] lists the choices. The
+	// default is [BreadthFirst].
 	Search string
 
-	// Store says how seen states are kept, one of Stores; StoreExact is the
-	// default.
+	// Store names the way in which the search stores visited states. [Stores] lists the choices.
+	// The default is [StoreExact].
 	Store string
 
-	// Dir is a directory for the run's files. With a search and a store that
-	// resume, the run is saved there now and then; if they spill, states that
-	// Memory has no room for go there instead of ending the run. A store of
-	// fingerprints puts the states of each level there, and without a
-	// directory where the system keeps temporary files.
-	Dir        string
-	Resume     bool          // go on with the run that Dir holds
-	Checkpoint time.Duration // time between checkpoints; 0 means a minute
+	// Dir is the run directory, in which the search keeps its files. With the default search order
+	// and store, the search saves checkpoints there. It also moves states there when it reaches the
+	// memory limit, instead of stopping. A fingerprint store writes the states of each level to
+	// Dir, or to the system's temporary directory if Dir is empty.
+	Dir string
+	// Resume continues the run that is saved in Dir, instead of starting a new one.
+	Resume bool
+	// Checkpoint is the time between two checkpoints in Dir. Zero means one minute.
+	Checkpoint time.Duration
 
-	// Result is a file with the result of a search that has ended elsewhere, in tasks
-	// (Shards): it is taken from there, and nothing is searched.
+	// Result is the path of the result file of a finished sharded run, as [ShardStatus] gives it.
+	// If Result is set, Check reads the result from that file instead of repeating the search.
 	Result string
 
-	// Identity and Constants describe what is checked. A saved run is refused if
-	// its Identity differs, or the value of a constant that both runs have.
-	Identity  string
+	// Identity is any text that identifies the check. The search refuses to resume a run that was
+	// saved with another Identity.
+	Identity string
+	// Constants records the values of the model's constants with a saved run. The search refuses to
+	// resume the run if a constant that both runs record has another value.
 	Constants map[string]string
-	// Revision is any other input that may affect the model's behaviour. A run
-	// saved with another Revision, or by another executable, is recomputed, and
-	// refused only if its levels differ.
+	// Revision identifies any other input that may affect the model's behavior. If a run was saved
+	// with another Revision or by another executable, the search first recomputes the saved levels.
+	// It refuses to resume the run only if those levels differ.
 	Revision string
 
-	// SameQuestion says that the caller has verified what the run in Dir checks. If that run has
-	// another search, Resume moves it to a subdirectory and starts again instead of refusing it.
+	// SameQuestion declares that the caller has verified that the run in Dir belongs to the same
+	// check. If that run is nevertheless a different search, Resume moves it to a subdirectory and
+	// starts a new search, instead of returning an error.
 	SameQuestion bool
 
-	// Warn, if set, receives notices about the run directory.
+	// Warn, if set, receives warnings about the run directory, such as the lack of file locks.
 	Warn func(message string)
 
-	// Keep leaves the result of a search that is over in Dir, where Resume finds
-	// it without searching again, until the result's Kept is released.
+	// Keep leaves the result of a finished search in Dir, where Resume finds it without a second
+	// search. The files remain until you call Release on Result.Kept. Without Keep, a finished
+	// search deletes its files.
 	Keep bool
-	Note string // is kept with the run, for whoever looks at the directory
+	// Note is any text that you want to save with the run. [ReadRun] returns it.
+	Note string
 
-	// Progress, if set, is called about once a second, from one goroutine at
-	// a time.
+	// Progress, if set, receives the counts of the running search about once a second. Calls never
+	// overlap.
 	Progress func(Progress)
 
 	disk                     runs.Disk   // for tests; nil is the machine's
@@ -126,23 +151,39 @@ type Options struct {
 	_ struct{}
 }
 
-// Progress is what is shown of a running search.
+// Progress is a snapshot of a running search, which the callback Options.Progress receives.
 type Progress struct {
-	States    uint64 // distinct so far
+	// States is the number of distinct states that the search has found so far.
+	States uint64
+	// Generated is the number of states that the search has generated so far, including duplicates.
 	Generated uint64
-	Depth     int           // the level being expanded
-	Frontier  uint64        // its size
-	Rate      float64       // distinct states a second, since the last call
-	Memory    uint64        // bytes in use for states and table
-	Disk      uint64        // bytes in the files of the run directory
-	Growth    float64       // Frontier divided by the size of the previous level; 0 if there is none
-	Elapsed   time.Duration // since the start
-	Doing     string        // what the search waits for, in a word or two; empty while it expands states
-	Violated  string        // the first safety property for which the search has a counterexample, or empty
-	Slow      bool          // one formula of a TLA+ specification makes the search slow; see Result.Bottlenecks
+	// Depth is the depth of the states that the search is expanding.
+	Depth int
+	// Frontier is the number of states in the current level. In an order without levels, it is the
+	// number of states that wait to be expanded.
+	Frontier uint64
+	// Rate is the number of distinct states found per second since the previous snapshot.
+	Rate float64
+	// Memory is the number of bytes that the states and their hash table use.
+	Memory uint64
+	// Disk is the number of bytes in the files of the run directory.
+	Disk uint64
+	// Growth is Frontier divided by the size of the previous level, or 0 if there is no such level.
+	Growth float64
+	// Elapsed is the time since the search started.
+	Elapsed time.Duration
+	// Doing names the search's current activity, such as "building the trace". It is empty while
+	// the search expands states.
+	Doing string
+	// Violated names the first safety property for which the search has a counterexample, if any.
+	Violated string
+	// Slow is true if one formula of a TLA+ specification makes the search slow. See
+	// [Result.Bottlenecks].
+	Slow bool
 }
 
-// Shortest tells whether traces will be as short as any.
+// Shortest reports whether a search with these options finds counterexamples of minimal length, as
+// breadth-first search does.
 func (o Options) Shortest() bool {
 	order := searchNamed(o.Search)
 	return order != nil && order.Shortest

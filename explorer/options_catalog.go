@@ -9,49 +9,81 @@ import (
 	"mc/explorer/internal/store"
 )
 
-// Store describes a way to keep the states that were seen. Stores lists them.
+// Store describes one way to store the visited states, and the features that it supports. [Stores]
+// lists all stores. To select one, assign its Name to Options.Store.
 type Store struct {
+	// Name is the value for Options.Store.
 	Name string
-	Doc  string // what is kept, in a few words
+	// Doc is a short description for help texts.
+	Doc string
 
-	Whole   bool // states are kept whole: none can be missed
-	Numbers bool // states are found again by number, which orders other than breadth first need
-	Files   bool // has a use for Options.Dir
-	Spills  bool // with a directory, what memory has no room for goes to disk
-	Resumes bool // with a directory, a run is saved and can be resumed
+	// Whole is true if the store compares complete states, so that no hash collision can hide a
+	// state.
+	Whole bool
+	// Numbers is true if the store can retrieve a state by its index. Every search order except
+	// breadth-first requires such a store.
+	Numbers bool
+	// Files is true if the store can use Options.Dir.
+	Files bool
+	// Spills is true if the store can move states to Options.Dir when memory runs short.
+	Spills bool
+	// Resumes is true if a search with this store can be saved in Options.Dir and resumed.
+	Resumes bool
 
 	inParts bool // the store needs packed states whose parts can be told apart
 	open    func(o store.RankedOptions, dir string) (*store.Ranked, error)
 }
 
-// Search describes an order in which states are visited. Searches lists them.
+// Search describes one order in which a search can visit states, and the features that it supports.
+// [Searches] lists all orders. To select one, assign its Name to Options.Search.
 type Search struct {
+	// Name is the value for Options.Search.
 	Name string
-	Doc  string // the order, in a few words
+	// Doc is a short description for help texts.
+	Doc string
 
-	Shortest bool // traces are as short as any, and states are counted by level
-	Workers  bool // works with any number of workers; else with one
-	Stores   bool // works with every store; else with those that number their states
-	Spills   bool // with a store that does, what memory has no room for goes to disk
-	Resumes  bool // with a store that does, a run is saved and can be resumed
+	// Shortest is true if the order finds counterexamples of minimal length, and counts states by
+	// level.
+	Shortest bool
+	// Workers is true if the order supports more than one worker.
+	Workers bool
+	// Stores is true if the order works with every store. Otherwise it needs a store whose field
+	// Numbers is true.
+	Stores bool
+	// Spills is true if the search can move states to disk, provided that its store can.
+	Spills bool
+	// Resumes is true if the search can be saved and resumed, provided that its store can.
+	Resumes bool
 
 	promising bool                     // the frontier asks for the promise of states
 	frontier  func() frontier.Frontier // nil: level by level
 }
 
-// The stores that Options.Store can name.
+// These constants are the values of Options.Store.
 const (
-	StoreExact    = "exact"    // whole states
-	StoreInterned = "interned" // whole states, their parts numbered: less memory, more work
-	StoreFP64     = "fp64"     // hashes of 64 bits, the states in files: a state may be missed
-	StoreFP128    = "fp128"    // hashes of 128 bits
+	// StoreExact stores complete states, so the search cannot miss a state. It is the default.
+	StoreExact = "exact"
+	// StoreInterned stores complete states, but stores their common parts only once. It needs less
+	// memory than StoreExact, and is slower.
+	StoreInterned = "interned"
+	// StoreFP64 keeps only a 64-bit fingerprint of each state in memory, and writes the states to a
+	// file. A hash collision can make the search miss a state.
+	StoreFP64 = "fp64"
+	// StoreFP128 is like StoreFP64, but uses 128-bit fingerprints, which collide far less often.
+	StoreFP128 = "fp128"
 )
 
-// The orders that Options.Search can name.
+// These constants are the values of Options.Search.
 const (
+	// BreadthFirst visits the states level by level, and finds shortest counterexamples. It is the
+	// default.
 	BreadthFirst = "breadth-first"
-	DepthFirst   = "depth-first" // the newest state first: deep bugs, long traces
-	Guided       = "guided"      // the most promising state first, as Model.Promise says
+	// DepthFirst expands the newest state first. It can find deep bugs sooner, but its
+	// counterexamples can be long.
+	DepthFirst = "depth-first"
+	// Guided first expands the state with the highest heuristic score. The model's Promise function
+	// computes that score, which estimates how close a state is to a violation.
+	Guided = "guided"
 )
 
 // stores has the default first.
@@ -82,10 +114,10 @@ var searches = []Search{
 // states that collide.
 func seed() uint64 { return rand.Uint64() }
 
-// Stores lists the stores, the default first.
+// Stores lists the choices for Options.Store, with the default first.
 func Stores() []Store { return slices.Clone(stores) }
 
-// Searches lists the orders, the default first.
+// Searches lists the choices for Options.Search, with the default first.
 func Searches() []Search { return slices.Clone(searches) }
 
 // pick is the row of that name, or the first.

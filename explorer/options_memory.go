@@ -8,20 +8,27 @@ import (
 	"mc/explorer/internal/machine"
 )
 
-// NoLimit, as Options.Memory, lets a run take what the system gives.
+// NoLimit is the value of Options.Memory that removes the memory limit. The search can then use as
+// much memory as the operating system provides.
 const NoLimit = math.MaxUint64
 
-// MemoryLimit is how much may be kept of states, and why.
+// MemoryLimit is a limit on the memory for a search's states, together with the origin of that
+// limit.
 type MemoryLimit struct {
-	Bytes uint64 // 0: no limit
-	Of    string // what it is a share of: "the container"; empty if it was given
-	Room  uint64 // bytes that this had left
+	// Bytes is the limit. Zero means that there is no limit.
+	Bytes uint64
+	// Of names the resource from which a default limit was derived, such as "the container". It is
+	// empty if the caller chose the limit.
+	Of string
+	// Room is the number of bytes of that resource that were available.
+	Room uint64
 }
 
-// DefaultMemory is the limit of a run that is given none: a share of what this
-// process may still take before somebody ends it, which is the least of what its
-// control groups, the machine, its address space and GOMEMLIMIT leave. Where
-// none of these is known there is no limit.
+// DefaultMemory returns the memory limit that applies if Options.Memory is zero. The limit is about
+// three quarters of the memory that the process can still use, or half if its address space is the
+// tightest bound. That memory is the smallest amount that the process's control groups, the
+// machine, the address space and GOMEMLIMIT allow. If none of these amounts is known, there is no
+// limit.
 func DefaultMemory() MemoryLimit { return defaultMemory(nil) }
 
 func defaultMemory(root fs.FS) MemoryLimit {

@@ -8,24 +8,34 @@ import (
 	"mc/model"
 )
 
-// Problem is something that Options ask for and that cannot be done. It has
-// parts, so that a program with other names for the options can word it.
+// Problem is the error for an invalid option or an unsupported combination of two options.
+// [Options.Validate] returns it. The fields let a program write its own message, for example with
+// the names of its command-line flags.
 type Problem struct {
-	Option string // the field of Options
-	Value  string // what it has
+	// Option names the field of Options that is at fault, such as "Workers".
+	Option string
+	// Value is the value of that field, as text.
+	Value string
 
-	// Why is what is wrong, as the rest of a sentence about the option, or, if
-	// that goes with others, about With.
-	Why   string
-	Works []string // values that would do; none: leave the option out
+	// Why describes the problem as the end of a sentence, such as "must not be negative". The
+	// subject of that sentence is the option With if it is set, and otherwise Option.
+	Why string
+	// Works lists valid values for Option, if that option selects from a list.
+	Works []string
 
-	With      string   // the field that the option does not go with; may be ""
-	WithValue string   // what that has
-	WithWorks []string // what it might have instead
+	// With names the field of Options that conflicts with Option. It is empty if there is no
+	// conflict.
+	With string
+	// WithValue is the value of the field With.
+	WithValue string
+	// WithWorks lists the values of the field With that would resolve the conflict.
+	WithWorks []string
 
-	Needs string // the field without which the option says nothing; may be ""
+	// Needs names a field that must also be set before Option can be used, if there is one.
+	Needs string
 }
 
+// Error describes the problem, and suggests a fix if it knows one.
 func (p *Problem) Error() string {
 	option, with := inWords(p.Option), inWords(p.With)
 	switch {
@@ -49,8 +59,10 @@ func inWords(field string) string {
 	return strings.ToLower(strings.ReplaceAll(field, "Max", "Max "))
 }
 
-// Validate says what of the options cannot be done, whatever the model. What
-// a store or an order is able to do is in Stores and Searches.
+// Validate returns the invalid values and the unsupported combinations among the options, or nil if
+// there are none. It does not consider the model. [Check] applies the same tests, so you need
+// Validate only to report mistakes early or in your own words. [Stores] and [Searches] say what
+// each store and search order supports.
 func (o Options) Validate() (problems []*Problem) {
 	add := func(wrong bool, p Problem) {
 		if wrong {

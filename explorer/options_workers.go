@@ -10,8 +10,9 @@ import (
 	"mc/model/transition"
 )
 
-// WorkerCount returns the number of workers with which a search of m starts. That is fewer than
-// Options.Workers if the model needs TLC's order, or if they would not fit in the memory limit.
+// WorkerCount returns the number of goroutines with which a search of m would start. The number is
+// lower than Options.Workers if that many workers would not fit in the memory limit. It is 1 if the
+// model has side effects that require the order of a single-threaded TLC.
 func WorkerCount(m *transition.System, opt Options) (int, error) {
 	opt, err := opt.normalise()
 	if err != nil {

@@ -10,17 +10,30 @@ import (
 	"mc/model/transition"
 )
 
-// ViewLimit says that a property may depend on a variable which the VIEW omits, and that the search with that variable has stopped at its limit.
+// ViewLimit warns that the VIEW of a TLA+ specification may hide a counterexample to a property, or
+// a trace to a goal.
+//
+// A VIEW makes a search ignore some variables when it compares states. If a property may depend on
+// an ignored variable, mc runs a second search that adds the variable to the view. A ViewLimit
+// means that this second search stopped at a limit before it could decide the property.
 type ViewLimit struct {
-	View      string
-	Variables []string // those that the search has added to the view
-	IsAdded   bool     // a flag or a spec has added a property that reads them, which the author of the view has not considered
+	// View is the name of the VIEW in the configuration.
+	View string
+	// Variables lists the variables that the second search added to the view.
+	Variables []string
+	// IsAdded is true if the property that reads those variables comes from the command line or a
+	// spec, and not from the configuration. The author of the view may not have considered it.
+	IsAdded bool
 
-	Cause      string // what has stopped the search, such as "max-states 10000"
-	IsRaisable bool   // a higher limit on states lets the search continue
-	IsGoal     bool
+	// Cause names the limit that stopped the second search, such as "max-states 10000".
+	Cause string
+	// IsRaisable is true if a higher Options.MaxStates would let that search continue.
+	IsRaisable bool
+	// IsGoal is true if the property is a reachability goal.
+	IsGoal bool
 
-	// IsOnlyBound reports whether the property would otherwise hold.
+	// IsOnlyBound is true if this limit is the only reason why the verdict is "holds within bounds"
+	// instead of "holds".
 	IsOnlyBound bool
 }
 

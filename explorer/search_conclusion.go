@@ -15,7 +15,8 @@ import (
 	"mc/model/transition/conclude"
 )
 
-// StoppedAtFirst is the witness of a property that is open because of Options.StopAtFirst.
+// StoppedAtFirst is the PropertyResult.Witness of a property that is inconclusive because
+// Options.StopAtFirst ended the search at the violation of another property.
 const StoppedAtFirst = conclude.StoppedAtFirst
 
 // conclude adds the verdicts and the counts of steps to r, in which the engine has described

@@ -7,49 +7,71 @@ import (
 	"mc/model"
 )
 
-// Coverage is how much of the model a run came to. All of it is over complete
-// levels, as the other counts are, and the same for any number of workers.
+// Coverage says which parts of a model a search exercised. Use it to find actions that are never
+// enabled, and properties that hold vacuously. Set Options.Coverage to get it. Like the other
+// counts, it covers only complete levels, and does not depend on the number of workers.
 type Coverage struct {
-	Rules    []RuleCoverage    // one per rule, in the model's order
-	Premises []PremiseCoverage // one per property that has a premise, in the order of the properties
+	// Rules has one entry for each action, in the model's order.
+	Rules []RuleCoverage
+	// Premises has one entry for each checked property that has a premise (a precondition), in the
+	// order of the properties.
+	Premises []PremiseCoverage
 
-	// Conjuncts has the conjuncts of the actions of a TLA+ specification, in the order of the source.
-	// If their counts omit expanded states, or if they cannot be counted, ConjunctsOmitted says why.
-	Conjuncts        []ConjunctCoverage
+	// Conjuncts has one entry for each conjunct of the actions of a TLA+ specification, in source
+	// order.
+	Conjuncts []ConjunctCoverage
+	// ConjunctsOmitted explains why the counts in Conjuncts are missing, or omit some expanded
+	// states. It is empty if they are complete.
 	ConjunctsOmitted string
 }
 
-// ConjunctCoverage counts the evaluations of a conjunct of an action.
+// ConjunctCoverage says how often a search evaluated one conjunct of a TLA+ action, and how often
+// the conjunct was true. A conjunct that is never true explains why its action is never taken.
 type ConjunctCoverage struct {
-	Rule      string `json:"action"`
-	Text      string `json:"text"`
-	Location  string `json:"location"`
-	Depth     int    `json:"depth"` // the number of conjuncts that contain it
+	// Rule is the name of the action.
+	Rule string `json:"action"`
+	// Text is the source text of the conjunct.
+	Text string `json:"text"`
+	// Location is the conjunct's position in the source files.
+	Location string `json:"location"`
+	// Depth is the number of other conjuncts that contain this one.
+	Depth int `json:"depth"`
+	// Evaluated is the number of evaluations.
 	Evaluated uint64 `json:"evaluated"`
-	True      uint64 `json:"true"`
+	// True is the number of evaluations with the result TRUE.
+	True uint64 `json:"true"`
 }
 
-// RuleCoverage is what a rule came to; how often it fired in all is in
-// Result.Actions.
+// RuleCoverage says in how many states, and at which depths, one action was enabled. Result.Actions
+// has the action's total number of steps.
 type RuleCoverage struct {
-	Rule    string
-	Absent  bool   // the run's constants rule it out
-	Enabled uint64 // expanded states in which it has a step
-	Stopped uint64 // expanded states in which budgets kept it from one, whether or not it has others
+	// Rule is the name of the action.
+	Rule string
+	// Absent is true if the model's constants disable the action.
+	Absent bool
+	// Enabled is the number of expanded states in which the action has a step.
+	Enabled uint64
+	// Stopped is the number of expanded states in which a bound blocked a step of the action. The
+	// action may have other steps in those states.
+	Stopped uint64
 
-	// First and Last are the levels of the first and last states that it led out of;
-	// 0 if there are none, and in an order that has no levels.
+	// First and Last are the lowest and the highest level of a state from which the action took a
+	// step. They are 0 if the action took no step, or if the search order has no levels.
 	First, Last int
 
-	// By level of the states that it led out of: steps, and states credited to it,
-	// which are in the level behind. An order without levels has none.
+	// Fired and New have one entry for each level. Fired counts the action's steps from the states
+	// of that level. New counts the states of the next level that those steps reached first. Both
+	// are empty if the search order has no levels.
 	Fired, New []uint64
 }
 
-// PremiseCoverage tells in how many of the distinct states a premise was true.
+// PremiseCoverage says how often the premise (the precondition) of one property was true. If the
+// premise was never true, the property holds vacuously.
 type PremiseCoverage struct {
+	// Property is the name of the property.
 	Property string
-	True     uint64
+	// True is the number of distinct states in which the premise was true.
+	True uint64
 }
 
 // atDepth is what rules did in the states of one level.

@@ -19,70 +19,101 @@ import (
 	"mc/model/transition"
 )
 
-// Shards is a breadth-first search in a directory that many processes carry out. Who
-// drives it asks for what is to be done next and has every task of that done, each at least
-// once, by whomever and in any order; then he asks again. Any of them may end at any
-// time.
+// Shards is a sharded run: a breadth-first search that many processes perform together through a
+// shared directory. [NewShardsSystem] returns one.
+//
+// A coordinator calls Init once, and then calls Next to get a list of tasks. Any process can
+// perform these tasks with Do, in any order. Each task must be done at least once. The coordinator
+// then calls Next again, until the status says that the run has ended. Any of the processes may
+// crash at any time without harm to the run.
 type Shards interface {
-	// Init begins the run: in an empty directory, or one that does not exist.
-	// An Init that was interrupted can be repeated.
+	// Init creates the run. The directory must be empty, or must not exist yet. If Init is
+	// interrupted, you can call it again.
 	Init() error
-	// Next takes up what is done, does what is little, and tells what is left.
+	// Next collects the results of the finished tasks, performs small tasks itself, and returns the
+	// tasks that remain.
 	Next(ctx context.Context, o ShardOptions) (*ShardStatus, error)
-	// Do does a task of those that Next has told; if that is done, nothing. The error
-	// is *TooEarly where the plan of the task is not to be seen yet.
+	// Do performs one of the tasks that Next has returned. It does nothing if the task is already
+	// done. The error is a [*TaskNotReadyError] if this process cannot see the task's plan yet.
 	Do(ctx context.Context, task string) error
-	// Refuse says that a task will never be done: Next returns it as *Refused.
+	// Refuse records that a task has failed permanently, with an exit code and a message. Next then
+	// returns a [*TaskFailedError].
 	Refuse(task string, code int, text string) error
-	// Stand tells how far the run is.
+	// Stand returns the status of the run, and performs no task.
 	Stand() (*ShardStatus, error)
+	// Close frees the memory of this process's part of the search. The files remain.
 	Close()
 }
 
-// Inline says what Next does itself, and how large tasks are.
+// ShardOptions configures the Next method of [Shards]. It sets the size of tasks, and can change
+// the limits of the run.
 type ShardOptions struct {
-	States uint64        // levels up to so many are not made into tasks
-	Target time.Duration // what a task is to take, of one worker; 0 means half a minute
+	// States is the size of the largest level that Next processes itself, instead of returning
+	// tasks.
+	States uint64
+	// Target is the intended duration of one task on one worker. Zero means 30 seconds.
+	Target time.Duration
 
-	// Limits that are not zero replace those of the run from now on. A run that a
-	// limit stopped continues once that limit is higher. Timeout bounds the total
-	// time during which tasks were running.
+	// MaxDepth, MaxStates and Timeout replace the run's limits from now on, unless they are zero.
+	// If a limit has stopped the run, the run continues once that limit is raised. Timeout limits
+	// the total time during which tasks were running.
 	MaxDepth  int
 	MaxStates uint64
 	Timeout   time.Duration
 }
 
-// Stand is how far a run in tasks is.
+// ShardStatus describes the progress of a sharded run, and lists the tasks to perform next. See
+// [Shards].
 type ShardStatus struct {
-	Ended  bool
-	Result string   // the file for Options.Result, once it has ended
-	Tasks  []string // that are to be done, if it has not
-	Work   string   // of these: expand, judge, merge, seek
-	Level  int      // that is expanded, made or sought in
-	States uint64   // distinct, in complete levels
-	Depth  int      // complete levels
+	// Ended is true if the run has finished, or has stopped at a limit.
+	Ended bool
+	// Result is the path of the result file, once the run has ended. To get the verdicts, pass it
+	// to [Check] or [CheckSystem] in Options.Result.
+	Result string
+	// Tasks names the tasks to perform, such as "12/merge/3", if the run has not ended.
+	Tasks []string
+	// Work is the kind of those tasks. "expand" checks a level's states and generates their
+	// successors. "judge" only checks the states. "merge" removes duplicates from the successors to
+	// form the next level. "seek" finds predecessors for a counterexample. Work is "ended" once the
+	// run has ended.
+	Work string
+	// Level is the level on which the tasks work.
+	Level int
+	// States is the number of distinct states in the complete levels.
+	States uint64
+	// Depth is the number of complete levels.
+	Depth int
 
-	// Stopped is the limit that ended a run which can continue, and Used is the
-	// amount that a new limit must exceed. Both are zero for other runs.
+	// Stopped is the limit that ended the run, if a higher limit would let the run continue.
+	// Otherwise it is zero.
 	Stopped Reason
-	Used    uint64
+	// Used is the amount of that limit that the run has used. A new limit must exceed it.
+	Used uint64
 }
 
-// TooEarly says that a task is not known yet: shared storage may show names late.
+// TaskNotReadyError reports that a process cannot perform a task of a sharded run, because the
+// task's plan is not visible in the directory yet. Shared storage can show new files late, so wait
+// and try again.
 type TaskNotReadyError struct{ dir, task string }
 
+// Error names the task and the directory.
 func (e *TaskNotReadyError) Error() string {
 	return fmt.Sprintf("the plan for task %s is not in %s; if it does not appear, "+
 		"check that this machine shares that directory with the planner", e.task, e.dir)
 }
 
-// Refused says that a task will never be done.
+// TaskFailedError reports that a sharded run cannot continue because a worker has marked a task as
+// permanently failed, with the Refuse method of [Shards].
 type TaskFailedError struct {
+	// Task is the name of the task, and File is the path of the file that records the failure. To
+	// retry the task, fix the cause and delete that file.
 	Task, File string
-	Code       int
-	text       string
+	// Code is the exit code that the worker passed to Refuse.
+	Code int
+	text string
 }
 
+// Error returns the worker's message, and names the file to delete.
 func (e *TaskFailedError) Error() string {
 	return fmt.Sprintf("task %s: %s; fix the problem, then remove %s", e.Task, e.text, e.File)
 }
@@ -102,8 +133,9 @@ type about struct {
 	ConfiguredView bool `json:",omitempty"`
 }
 
-// ReadShards is the note of the run in tasks that a directory holds. If it holds none the
-// error is *NothingToResume.
+// ReadShards returns the Options.Note with which the sharded run in dir was created. A worker that
+// knows only the directory can use the note to rebuild the model. If dir holds no sharded run, the
+// error is a [*NothingToResume].
 func ReadShards(dir string) (note string, err error) {
 	a, err := readSummary(runs.OS{}, dir)
 	if errors.Is(err, fs.ErrNotExist) || err == nil && !a.sharded() {
@@ -208,8 +240,11 @@ func openSharded(s *search, dir string) *sharded {
 	return r
 }
 
-// NewShardsSystem makes a search of m in tasks, in a directory. Options.Dir and Resume have no
-// part in it; the store is the exact one.
+// NewShardsSystem returns this process's handle on a sharded search of m in the shared directory
+// dir. The coordinator and every worker call it with the same model and options.
+//
+// A sharded run is always breadth-first and uses the exact store. Options.Dir and Options.Resume
+// must not be set. A sharded run cannot check liveness properties.
 func NewShardsSystem(m *transition.System, dir string, opt Options) (Shards, error) {
 	if m.Sequential() && !m.Portable() {
 		return nil, unshardable(m)

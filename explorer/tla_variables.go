@@ -10,16 +10,22 @@ import (
 	"mc/model/transition"
 )
 
-// VariableCounts tells how many distinct values the variables of a TLA+ specification took.
+// VariableCounts says how many distinct values each variable of a TLA+ specification had when a
+// limit stopped the search. Use it to find the variables that make the state space too large.
 type VariableCounts struct {
-	Sample    uint64          // the number of states that were examined, if they are only a sample
-	Variables []VariableCount // in descending order of Values
+	// Sample is the number of states that were examined, or 0 if all states were examined.
+	Sample uint64
+	// Variables has the count of each variable, with the highest count first.
+	Variables []VariableCount
 }
 
-// VariableCount is the number of distinct values of one variable.
+// VariableCount is the number of distinct values that one TLA+ variable had in a search.
 type VariableCount struct {
-	Name      string
-	Values    uint64
+	// Name is the name of the variable.
+	Name string
+	// Values is the number of distinct values.
+	Values uint64
+	// Estimated is true if Values is an estimate, and not an exact count.
 	Estimated bool
 }
 
