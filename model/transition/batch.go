@@ -14,12 +14,17 @@ import (
 	"mc/model"
 )
 
-// BatchStepper is a Stepper that delivers successors to a sink in batches. Use
-// Gather in place of Successors.
+// BatchStepper is a [Stepper] that delivers successors to a callback, the sink, in batches.
+// Searches use it to pack and hash many states at a time.
+//
+// Load a state into [BatchStepper.Current], and call [BatchStepper.Gather] in place of Successors.
+// A batch can mix the successors of several states, unless Flush separates them. Call Gather and
+// Flush inside [Stepper.Guard], and then check Overflow.
 type BatchStepper struct{ Stepper }
 
-// NewBatchStepper returns a BatchStepper that calls sink with the actions of up to
-// size successors. Actions lack their arguments until WithArgs is called.
+// NewBatchStepper returns a BatchStepper that applies the reduction r. It calls sink with the
+// actions of up to size successors at a time, and [BatchStepper.At] gives their states. The actions
+// lack their arguments unless you call WithArgs.
 func (sys *System) NewBatchStepper(r Reduction, size int, sink func([]model.Action)) *BatchStepper {
 	g := new(BatchStepper)
 	g.init(sys, r, size, sink)
@@ -31,23 +36,26 @@ func (sys *System) NewBatchStepper(r Reduction, size int, sink func([]model.Acti
 	return g
 }
 
-// WithArgs sets whether actions include their arguments.
+// WithArgs sets whether the actions that the sink receives include their arguments.
 func (g *BatchStepper) WithArgs(wanted bool) { g.gatherer.WithArgs(wanted) }
 
 // Current returns the buffer into which the caller loads the state to expand.
 func (g *BatchStepper) Current() Ptr { return g.current }
 
-// SetCurrent makes s the state to expand. It must be padded, and only this goroutine may use it.
+// SetCurrent makes s the state to expand, without copying it. The state must be padded to a whole
+// number of words, and no other goroutine may use it.
 func (g *BatchStepper) SetCurrent(s Ptr) { g.current = s }
 
-// Receive makes a NextFunc pass its successors to receive in place of the sink.
+// Receive sets the function to which the model's [NextFunc] passes each successor. Those successors
+// then bypass the sink.
 func (g *BatchStepper) Receive(receive func(model.Action, Ptr)) {
 	if g.emit, g.rule = receive, allRules; slices.ContainsFunc(g.sys.Rules, func(r Rule) bool { return r.Absent }) {
 		g.receiveWith(receive)
 	}
 }
 
-// Next applies the NextFunc to the current state. It requires a call of Receive.
+// Next calls the model's [NextFunc] on the current state, and passes the successors to the function
+// that Receive has set. Call Receive first.
 func (g *BatchStepper) Next() {
 	g.phase = expanding
 	if err := g.sys.next(g.current, g.emit); err != nil {
@@ -56,7 +64,7 @@ func (g *BatchStepper) Next() {
 	g.phase = idle
 }
 
-// ListNext applies System.ListNext to the current state.
+// ListNext calls [System.ListNext] on the current state, and returns its results.
 func (g *BatchStepper) ListNext() (states []uint64, rules []uint16, ok bool) {
 	g.phase = expanding
 	states, rules, ok = g.sys.ListNext(g.current)
@@ -64,7 +72,8 @@ func (g *BatchStepper) ListNext() (states []uint64, rules []uint16, ok bool) {
 	return states, rules, ok
 }
 
-// NextOf is Next for System.NextOf.
+// NextOf is like [BatchStepper.Next], but generates only the successors of the rule with the given
+// index. It calls [System.NextOf].
 func (g *BatchStepper) NextOf(rule int) {
 	g.phase = expanding
 	if err := g.sys.NextOf(rule, g.current, g.emit); err != nil {
@@ -73,16 +82,17 @@ func (g *BatchStepper) NextOf(rule int) {
 	g.phase = idle
 }
 
-// Gather generates the successors of the current state and returns their number.
-// The sink may receive some of them only in a later call.
+// Gather generates the successors of the current state, and returns their number. The sink may
+// receive some of them only during a later call of Gather or Flush.
 func (g *BatchStepper) Gather() int {
 	before := g.gatherer.Count()
 	g.gather(allRules)
 	return g.gatherer.Count() - before
 }
 
-// GatherFair is Gather followed by Flush. It also records the blocked steps of
-// the rules that a bound of zero disables, if a condition of o names them.
+// GatherFair generates and flushes the successors of the current state for a liveness check. If a
+// fairness condition in o names a rule that a bound of zero disables, GatherFair also records the
+// blocked steps of that rule.
 func (g *BatchStepper) GatherFair(o *Obligations) {
 	if g.sys.next != nil { // Such a model has no bounds.
 		g.Gather()
@@ -94,20 +104,23 @@ func (g *BatchStepper) GatherFair(o *Obligations) {
 	g.phase = idle
 }
 
-// GatherRule generates the successors of the current state under one rule.
+// GatherRule is like Gather, but applies only the rule with the given index.
 func (g *BatchStepper) GatherRule(rule int) { g.gather(rule) }
 
-// Flush delivers the pending successors.
+// Flush passes the successors that are still buffered to the sink.
 func (g *BatchStepper) Flush() { g.gatherer.Flush() }
 
 // At returns successor i of the batch that the sink is receiving.
 func (g *BatchStepper) At(i int) Ptr { return g.gatherer.At(i) }
 
-// Select names the successor that error messages refer to. Nil selects none.
+// Select records which successor the caller is examining, so that an error message can show that
+// state. Nil clears the selection.
 func (g *BatchStepper) Select(successor Ptr) { g.successor = successor }
 
-// Selected returns the selected successor, or the initial state being visited.
+// Selected returns the successor that Select has recorded, or the initial state that is being
+// visited.
 func (g *BatchStepper) Selected() Ptr { return g.successor }
 
-// Overflow returns an [Error] if a rule could not encode a successor.
+// Overflow returns an [*Error] if a rule has produced a successor that does not fit the state type,
+// and otherwise nil.
 func (g *BatchStepper) Overflow() error { return g.overflow() }

@@ -9,17 +9,24 @@ import (
 	"mc/model"
 )
 
-// CoarseSearch is the value of explorer.Options.Search that searches the model of [System.Coarse]. Either
-// every property holds, or all are inconclusive. A result that names no limit then says nothing
-// about the original, and a result without states means that no coarse model applies.
-// The search reports a violation in the coarse model, or a failed audit, in its [Doubts].
+// CoarseSearch is a value of explorer.Options.Search that searches the smaller model from
+// [System.Coarse] in place of the original. Such a search can show that properties hold, but it
+// yields no counterexample. Either every property holds, or all are inconclusive.
+//
+// An inconclusive result that names no limit says nothing about the original model. A result
+// without states means that no coarse model applies. The search records a violation in the coarse
+// model, or a failed audit, in its [ReductionFindings].
 const CoarseSearch = "coarse search"
 
 var errNotPreserved = errors.New("the coarse model does not preserve the invariant in this state")
 
-// Coarse returns the coarse model, or a model that is fitted to the user's predicates. It returns nil unless
-// that model preserves all the given properties, and is smaller than the model of the ordinary search.
-// A search for an action property must also check the invariant that [StutteringName] names.
+// Coarse returns a much smaller model that can show that the given properties hold in sys, but
+// yields no counterexample. That model comes from [Abstraction.Coarser], or from [Abstraction.Fit]
+// if a property is a user's predicate.
+//
+// Coarse returns nil unless that model preserves all the properties, and is smaller than the model
+// of the ordinary search. To check an action property in it, a search must also check the invariant
+// that [StutteringName] names.
 func (sys *System) Coarse(properties []*Property) *System {
 	a := sys.smallestAbstraction(properties)
 	if a == nil {
@@ -42,20 +49,25 @@ func (sys *System) Coarse(properties []*Property) *System {
 	return coarse
 }
 
-// StutteringName names the invariant that checks an action property on a step that does nothing. A predicate
-// has the same value on each step that changes no primed term, and a reduction may omit or move such a step.
+// StutteringName returns the name of the invariant that [System.Coarse] adds for an action
+// property. The invariant checks the property on a step that changes nothing. A search needs it
+// because a reduction may omit or move a step that changes no primed term, and the property has the
+// same value on all such steps from a state.
 func StutteringName(property string) string { return property + " (stuttering)" }
 
-// AbstractedBy returns the abstraction from which an abstract or a coarse model derives.
+// AbstractedBy returns the abstraction from which sys was derived, or nil if sys is not an abstract
+// or a coarse model.
 func (sys *System) AbstractedBy() *Abstraction { return sys.abstract }
 
-// MergesActions reports whether a [CoarseSearch] for the named properties uses a coarse model.
+// MergesActions reports whether a [CoarseSearch] for the named properties would use a coarse model,
+// which merges some actions into others.
 func (sys *System) MergesActions(names []string) bool {
 	properties, err := sys.Select(names)
 	return err == nil && sys.smallestAbstraction(properties).IsCoarse()
 }
 
-// IsCoarse reports whether a, which may be nil, merges some actions into others.
+// IsCoarse reports whether a describes a coarse model, which merges some actions into others. It
+// returns false if a is nil.
 func (a *Abstraction) IsCoarse() bool { return a != nil && a.Preserves != nil }
 
 // smallestAbstraction returns the abstraction of [System.Coarse], or nil.

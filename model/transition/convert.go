@@ -11,7 +11,8 @@ import (
 	"mc/model"
 )
 
-// Of returns the untyped form of m, which shares the rules and properties of m.
+// Of converts a typed Go model to a [System], on which searches run. The System shares the rules
+// and properties of m. Of returns nil if m is nil.
 func Of[S comparable](m *model.Model[S]) *System {
 	if m == nil {
 		return nil
@@ -42,7 +43,8 @@ func systemOf(m unsafe.Pointer, layout reflect.Type, size uintptr) *System {
 	return sys
 }
 
-// ModelOf is the inverse of [Of]. It panics if the states of sys have another size than S.
+// ModelOf converts a System back to a model with the state type S. It is the inverse of [Of]. It
+// panics if the states of sys and the type S differ in size.
 func ModelOf[S comparable](sys *System) *model.Model[S] {
 	var state *S
 	m := (*model.Model[S])(cloneDefinition(sys, unsafe.Sizeof(*state)))
@@ -61,25 +63,28 @@ func cloneDefinition(sys *System, size uintptr) unsafe.Pointer {
 	return unsafe.Pointer(&clone)
 }
 
-// PtrOf returns s as an untyped pointer.
+// PtrOf casts a pointer to a typed state to an untyped [Ptr], without copying the state.
 func PtrOf[S any](s *S) Ptr { return Ptr(unsafe.Pointer(s)) }
 
-// As is the inverse of [PtrOf].
+// As casts an untyped [Ptr] to a pointer to S, without copying the state or checking its type. It
+// is the inverse of [PtrOf].
 func As[S any](s Ptr) *S { return (*S)(unsafe.Pointer(s)) }
 
-// StateOf returns an immutable copy of s.
+// StateOf copies the typed state *s into an immutable, untyped [State].
 func StateOf[S any](s *S) State { return newState(PtrOf(pin(s)), unsafe.Sizeof(*s)) }
 
-// ValueOf is the inverse of [StateOf]. The zero State yields the zero S.
+// ValueOf copies an untyped [State] into a value of type S. It is the inverse of [StateOf]. The
+// zero State yields the zero S.
 func ValueOf[S any](s State) (value S) {
 	copy(bytesAt(PtrOf(&value), unsafe.Sizeof(value)), s.padded)
 	return value
 }
 
-// PropertyOf returns p as an untyped property, without copying it.
+// PropertyOf casts a typed property to an untyped [Property], without copying it.
 func PropertyOf[S comparable](p *model.Property[S]) *Property { return (*Property)(unsafe.Pointer(p)) }
 
-// PathOf returns an untyped copy of p, or nil if p is nil.
+// PathOf copies a trace with typed states into a [Path] with untyped states. It returns nil if p is
+// nil.
 func PathOf[S comparable](p *model.Path[S]) *Path {
 	if p == nil {
 		return nil
@@ -94,7 +99,8 @@ func PathOf[S comparable](p *model.Path[S]) *Path {
 	return out
 }
 
-// TypedPath is the inverse of [PathOf].
+// TypedPath copies a [Path] with untyped states into a trace with states of type S. It is the
+// inverse of [PathOf], and returns nil if p is nil.
 func TypedPath[S comparable](p *Path) *model.Path[S] {
 	if p == nil {
 		return nil
@@ -109,7 +115,8 @@ func TypedPath[S comparable](p *Path) *model.Path[S] {
 	return out
 }
 
-// LassoOf returns an untyped copy of l, or nil if l is nil.
+// LassoOf copies a lasso (a trace that ends in a cycle) with typed states into a [Lasso] with
+// untyped states. It returns nil if l is nil.
 func LassoOf[S comparable](l *model.Lasso[S]) *Lasso {
 	if l == nil {
 		return nil
@@ -117,7 +124,7 @@ func LassoOf[S comparable](l *model.Lasso[S]) *Lasso {
 	return &Lasso{Path: *PathOf(&l.Path), Loop: l.Loop}
 }
 
-// TemplateOf returns the untyped form of t.
+// TemplateOf converts a typed model template to a [Template], which builds Systems.
 func TemplateOf[S comparable](t model.Template[S]) Template {
 	build := t.New
 	return Template{

@@ -24,15 +24,17 @@ type drawnStep struct {
 
 func newDraws() draws { return draws{map[drawnStep]uint64{}, map[State][]uint64{}, map[fact]uint64{}} }
 
-// SetNonce makes this worker repeat the random choices of one step of a simulation. With zero,
-// the successors of a state are those of all the nonces that NoteStep has recorded for it.
+// SetNonce makes this worker repeat the random choices of one step of a simulation. A nonce is the
+// number from which those choices derive. With a nonce of zero, a state has the successors of all
+// the nonces that [Effects.NoteStep] has recorded for it.
 func (sys *System) SetNonce(nonce uint64) {
 	if sys.status != nil {
 		sys.status.Nonce = nonce
 	}
 }
 
-// NoteStep records that the model generates a step with a nonce, unless the step already has one.
+// NoteStep records the nonce with which a simulation generated a step, so that a replay can repeat
+// the step's random choices. The first nonce of a step is kept.
 func (e *Effects) NoteStep(before State, step Transition, nonce uint64) {
 	if e == nil || nonce == 0 {
 		return
@@ -45,13 +47,14 @@ func (e *Effects) NoteStep(before State, step Transition, nonce uint64) {
 	}
 }
 
-// StepNonce returns the nonce that NoteStep recorded, or zero.
+// StepNonce returns the nonce that [Effects.NoteStep] recorded for a step, or zero.
 func (e *Effects) StepNonce(before State, step Transition) uint64 {
 	defer e.lock()()
 	return e.draws.ofStep[drawnStep{before, step.After, step.Action.Rule}]
 }
 
-// NoteVerdict records the nonce with which a path to s decides a property. An error has an empty name.
+// NoteVerdict records the nonce with which a simulation decided the named property in state s, so
+// that a replay can repeat the random choices. For an evaluation error, the name is empty.
 func (e *Effects) NoteVerdict(property string, s State, nonce uint64) {
 	if e != nil && nonce != 0 {
 		defer e.lock()()
@@ -59,7 +62,8 @@ func (e *Effects) NoteVerdict(property string, s State, nonce uint64) {
 	}
 }
 
-// VerdictNonce returns the nonce that NoteVerdict recorded, or zero.
+// VerdictNonce returns the nonce that [Effects.NoteVerdict] recorded for a property and a state, or
+// zero.
 func (e *Effects) VerdictNonce(property string, s State) uint64 {
 	defer e.lock()()
 	return e.draws.ofVerdict[fact{property: property, state: s}]

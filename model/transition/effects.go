@@ -15,34 +15,55 @@ import (
 	"mc/model"
 )
 
-// Status is what one worker of a model can observe of a search.
+// Status holds the facts about a running search that one worker of a TLA+ model can read, for
+// example through TLCGet. The search updates it before it calls the model.
 type Status struct {
-	Live      bool // a search is calling, and has set the other fields
-	Rehearsal bool // that search repeats another one, so it must change nothing outside the worker
+	// Live is true if the caller is a search, which has set the other fields. It is false for a
+	// repeated evaluation, such as a replay.
+	Live bool
+	// Rehearsal is true if that search repeats an earlier one. The model must then change nothing
+	// outside the worker.
+	Rehearsal bool
 
-	// These fields describe the state that the model evaluates. For a step, that is its first state.
-	Level        int            // 1 for an initial state, and 0 before there is a state
-	Action       int            // the rule that led to the state, or -1
-	Predecessors func() []State // the states before it, starting with an initial state
+	// Level is the depth of the state that the model is evaluating, or of the first state of a
+	// step. It is 1 for an initial state, and 0 before there is a state.
+	Level int
+	// Action is the index of the rule that led to that state, or -1.
+	Action int
+	// Predecessors returns the states on the path to that state, starting with an initial state.
+	Predecessors func() []State
 
+	// Generated, Initial, Distinct and Queue count the generated, initial, distinct and unexpanded
+	// states so far. Diameter is the depth that the search has reached, and Traces counts the
+	// traces of a simulation.
 	Generated, Initial, Distinct, Queue, Diameter, Traces uint64
 
-	Nonce uint64 // varies the random choices that the model makes in one state
-	Exit  bool   // the model asks the search to end
+	// Nonce varies the random choices that the model makes in one state.
+	Nonce uint64
+	// Exit is set by the model to ask the search to end.
+	Exit bool
 }
 
-// Effects is shared by all Systems of a model with effects.
+// Effects describes a model whose formulas have side effects or observe the search, as TLCSet and
+// TLCGet do in TLA+. All Systems of such a model share one Effects.
+//
+// A search calls each function of the model once, in a fixed order. A later evaluation, such as one
+// that records a trace, may give another result. Effects therefore remembers the steps and values
+// on which counterexamples depend. The methods that record something do nothing if the receiver is
+// nil.
 type Effects struct {
-	// Reason names an effect and its location.
+	// Reason names one of the model's side effects and its location, for messages.
 	Reason string
-	// Positional is set if the model observes the level or the predecessors of a state.
+	// Positional is true if the model observes the depth or the predecessors of a state.
 	Positional bool
-	// ReadsLevel is set if a formula that the search evaluates depends on the path to a state.
+	// ReadsLevel is true if a formula that the search evaluates depends on the path to a state.
 	ReadsLevel bool
-	// IsLevelConstant is set if the search's formulas change nothing, and observe only facts that are constant
-	// within a level. Each worker of a breadth-first search can then have its own Status, and set only its Level.
+	// IsLevelConstant is true if the search's formulas change nothing, and observe only facts that
+	// are the same throughout a level. Each worker of a breadth-first search can then have its own
+	// Status, and needs to set only its Level.
 	IsLevelConstant bool
-	// StateAtoms and StepAtoms list the atoms of System.Temporal that have effects.
+	// StateAtoms and StepAtoms list the state predicates and the step predicates of System.Temporal
+	// that have side effects, by number.
 	StateAtoms, StepAtoms []int
 
 	mutex   sync.Mutex
@@ -78,8 +99,8 @@ func (e *Effects) lock() (unlock func()) {
 	return e.mutex.Unlock
 }
 
-// Confirm records that a search took a path, at whose end it found the named property
-// violated. The name may be empty. Like the other methods that record, it accepts a nil receiver.
+// Confirm records that a search took the given path, and found the named property violated at its
+// end. Repeated evaluations then reproduce those steps and that violation. The name may be empty.
 func (e *Effects) Confirm(path *Path, property string) {
 	if e == nil {
 		return
@@ -97,7 +118,8 @@ func (e *Effects) Confirm(path *Path, property string) {
 	e.facts[fact{property, -1, before, state}] = true
 }
 
-// Place gives each state of a path the level and predecessors of its first occurrence there.
+// Place records the depth and the predecessors of each state of a path, for [Effects.Locate]. If a
+// state occurs several times, its first occurrence counts.
 func (e *Effects) Place(path *Path) {
 	if e == nil {
 		return
@@ -112,7 +134,8 @@ func (e *Effects) Place(path *Path) {
 	}
 }
 
-// Arrive gives the target of a step a new place, at a level. For an initial state, before is zero.
+// Arrive records that the target of a step has the given depth and the predecessor before, in place
+// of any earlier record. For an initial state, before is the zero State.
 func (e *Effects) Arrive(before State, step Transition, level int) {
 	if e == nil {
 		return
@@ -125,7 +148,8 @@ func (e *Effects) Arrive(before State, step Transition, level int) {
 	}
 }
 
-// Walk gives each state of a path the place of its last occurrence, which an evaluation at the end of the path observes.
+// Walk is like [Effects.Place], but the last occurrence of a state counts. An evaluation at the end
+// of the path observes that occurrence.
 func (e *Effects) Walk(path *Path) {
 	if e == nil {
 		return
@@ -138,7 +162,9 @@ func (e *Effects) Walk(path *Path) {
 	}
 }
 
-// ConfirmAtom records the value of a step atom, or of a state atom if before is zero.
+// ConfirmAtom records the value that a search found for an atom of [Temporal], so that repeated
+// evaluations return the same value. The atom is a state predicate if before is the zero State, and
+// otherwise a step predicate.
 func (e *Effects) ConfirmAtom(atom int, before, state State, holds bool) {
 	if e != nil {
 		defer e.lock()()
@@ -146,8 +172,8 @@ func (e *Effects) ConfirmAtom(atom int, before, state State, holds bool) {
 	}
 }
 
-// End records the final Status of a search, and the path to the first state of its deepest
-// level. The path is nil if there is no state.
+// End records the final Status of a search, and the path to the first state of its deepest level.
+// The path is nil if the search found no state.
 func (e *Effects) End(status Status, deepest *Path) {
 	if e != nil {
 		defer e.lock()()
@@ -156,14 +182,15 @@ func (e *Effects) End(status Status, deepest *Path) {
 	}
 }
 
-// Ended returns the arguments of the last call of End.
+// Ended returns the final Status and the deepest path that the last call of [Effects.End] recorded.
 func (e *Effects) Ended() (status Status, deepest *Path) {
 	defer e.lock()()
 	return e.final, e.deepest
 }
 
-// Locate returns the Status for a repeated evaluation in a state. It describes a search
-// that has visited only the confirmed path to the state, or else the first path seen.
+// Locate returns the Status that a repeated evaluation in state s observes. That Status describes a
+// search that has visited only one path to s. The path is the confirmed one if there is one, and
+// otherwise the first one that was seen.
 func (e *Effects) Locate(s State) Status {
 	defer e.lock()()
 	at, known := e.links[s]
@@ -202,8 +229,9 @@ func (e *Effects) recall(f fact) (holds, known bool) {
 	return holds, known
 }
 
-// SetEffects makes repeated calls of the functions of sys agree with what e has recorded.
-// The functions must already be set, and status must be the one that they observe.
+// SetEffects marks sys as a model with side effects. It wraps the functions of sys, so that
+// repeated calls agree with the results that e has recorded. The functions must already be set, and
+// status must be the Status that they read.
 func (sys *System) SetEffects(e *Effects, status *Status) {
 	sys.Effects, sys.status = e, status
 	initial := sys.Init

@@ -2,8 +2,9 @@ package transition
 
 import "mc/model"
 
-// FindStep returns the step from s that want describes. The Stepper's System must have a Source
-// and be labelled. If the action of want comes from a search and so lacks arguments, any arguments match.
+// FindStep looks for a step from s with the action and the target state of want, and returns that
+// step with its arguments. An action that comes from a search lacks its arguments, and then any
+// arguments match. The Stepper's System must have a Source, and must come from [System.Labelled].
 func (g *Stepper) FindStep(s Ptr, want Transition) (step Transition, found bool, err error) {
 	sys, rule := g.sys, int(want.Action.Rule)
 	accept := func(a model.Action) bool {

@@ -11,7 +11,9 @@ import (
 	"mc/model"
 )
 
-// FormerNames returns the names that earlier releases gave to an action. It returns nil if its label has not changed.
+// FormerNames returns the names that earlier releases of mc gave to the steps of a TLA+ action.
+// Stored traces and saved runs may still use those names. The result is nil if the action's name
+// has not changed.
 func (sys *System) FormerNames(action string) (names []string) {
 	for _, naming := range sys.formerNamings() {
 		names = append(names, naming[action]...)
@@ -29,13 +31,15 @@ func (sys *System) formerNamings() []map[string][]string {
 	return sys.Source.FormerNames()
 }
 
-// HadLabel reports whether earlier releases may have given a label, such as "Next(1)", to a step. Any arguments match.
+// HadLabel reports whether an earlier release of mc may have given the label, such as "Next(1)", to
+// a step of action a. It compares only the name, and ignores the arguments.
 func (sys *System) HadLabel(a model.Action, label string) bool {
 	name, _, _ := strings.Cut(label, "(")
 	return slices.Contains(sys.FormerNames(sys.Rules[a.Rule].Name), name)
 }
 
-// ActionsNamed returns the actions that have or had a name.
+// ActionsNamed returns the current names of the actions that have the given name, or had it in an
+// earlier release of mc.
 func (sys *System) ActionsNamed(name string) (actions []string) {
 	for _, rule := range sys.Rules {
 		if rule.Name == name || slices.Contains(sys.FormerNames(rule.Name), name) {
@@ -57,8 +61,9 @@ func (sys *System) currentNames(names []string) (current []string) {
 	return current
 }
 
-// HadActions reports whether an earlier release gave exactly these sorted names to the actions that are not disabled.
-// It reports false if sys disables only a part of a former action.
+// HadActions reports whether an earlier release of mc would have listed exactly these sorted names
+// as the model's actions, without the disabled ones. It returns false if sys disables only a part
+// of a former action.
 func (sys *System) HadActions(names []string) bool {
 	return slices.ContainsFunc(sys.formerNamings(), func(naming map[string][]string) bool {
 		var enabled []string

@@ -1,41 +1,56 @@
 package transition
 
-// InnerActions is a finding about the named actions inside the rules of a TLA+ specification, such as
-// A and B in (A \/ B) /\ h' = h + 1. It omits an action that only dead or disabled actions use.
+// InnerActions says which inner actions of a TLA+ specification a finished search has taken. An
+// inner action is a named action inside a rule, such as A or B in (A \/ B) /\ h' = h + 1. The lists
+// omit an action that is used only by actions that are disabled or never taken.
 type InnerActions struct {
-	Possible  []string
-	Dead      []string // no step of the search passes through them
-	Undecided []string // no step was found, but some states were not examined
+	// Possible lists the inner actions that some step takes.
+	Possible []string
+	// Dead lists the inner actions that no step of the search takes.
+	Dead []string
+	// Undecided lists the inner actions for which no step was found, although some states were not
+	// examined.
+	Undecided []string
 
-	// Exempt lists the rules that are no fault although they have no step, such as PlusCal's Terminating.
-	// SwitchedOff lists the dead rules and inner actions that the constants rule out.
+	// Exempt lists the rules that need no warning although they have no step, such as PlusCal's
+	// Terminating. SwitchedOff lists the rules and inner actions that have no step because the
+	// constants disable them.
 	Exempt, SwitchedOff []string
 
-	Stopped bool // the examination ended early, so more time or memory may decide more actions
+	// Stopped is true if the examination ended early, so that more time or memory may decide more
+	// actions.
+	Stopped bool
 }
 
-// FinishedSearch describes a search that has expanded every state within the model's constraints.
+// FinishedSearch gives [Source.InnerActions] access to the counts and the states of a search that
+// has expanded every state within the model's constraints.
 type FinishedSearch struct {
+	// Rules has the rules that the search used.
 	Rules []Rule
-	Fired []uint64 // by rule
+	// Fired has the number of steps of each rule.
+	Fired []uint64
+	// Depth is the number of levels.
 	Depth int
 
-	// Resumed is set if another process has expanded some of the states.
+	// Resumed is true if another process has expanded some of the states.
 	Resumed bool
 
-	// Compiled is set if the search has used a compiled model.
+	// Compiled is true if the search has used the compiled form of the model.
 	Compiled bool
 
 	// States is the number of states, and Workers the number of goroutines that may read them at once.
 	States  uint64
 	Workers int
-	// NewReader returns a reader for one goroutine. It is nil if the search has kept only fingerprints.
+	// NewReader returns a reader of the states, for one goroutine. NewReader is nil if the search
+	// has kept only fingerprints.
 	NewReader func() StateReader
 
-	// Stop reports whether a limit or an interrupt ends the examination. Calls may be concurrent.
+	// Stop reports whether the examination must end because of a limit or an interrupt. Several
+	// goroutines may call it at once.
 	Stop func() bool
 }
 
-// A StateReader returns the adjacent states with the numbers from from up to to, in the original
-// encoding. They are valid until the next call.
+// StateReader reads the stored states of a [FinishedSearch] whose numbers lie in the range [from,
+// to). It returns their words, one state after the other, in the model's original encoding. The
+// result is valid until the next call.
 type StateReader func(from, to uint64) ([]uint64, error)

@@ -8,27 +8,39 @@ import (
 	"mc/model"
 )
 
-// A Want is a change of a term that would bring a false predicate closer to being true.
-// A part of a property that is declared for each participant has no Term, and that participant as its argument.
+// NeededChange describes what a violated liveness property is waiting for. It is a change to the
+// value of one term that would bring the property's false predicate closer to being true. mc uses
+// it to explain a counterexample.
 type NeededChange struct {
-	Term     string
-	Args     []string
-	Rises    bool     // a number rises, a condition becomes true, or the value gains Elements; otherwise the opposite
-	Elements []string // nil if any will do
+	// Term names the term that must change. It is empty if the property consists of one part for
+	// each participant, and one of those parts is false.
+	Term string
+	// Args has the arguments of the term. Without a Term, it has the participant whose part is
+	// false.
+	Args []string
+	// Rises is true if a number must grow, a condition must become true, or a collection must gain
+	// Elements. Otherwise the opposite change is needed.
+	Rises bool
+	// Elements lists the elements to gain or lose. It is nil if any elements would do.
+	Elements []string
 
-	// UndoneIn is the step of the cycle that makes the predicate false again, or 0 if it is false throughout.
-	// The step that closes the cycle follows the last step of the counterexample.
+	// UndoneIn is the number of the step in the cycle that makes the predicate false again, or 0 if
+	// the predicate is false throughout the cycle. The step that closes the cycle follows the last
+	// step of the counterexample.
 	UndoneIn int `json:",omitempty"`
 }
 
-// SetWants declares how to find the wants of a liveness property in a state in which its predicate is false.
+// SetNeededChanges attaches a function to the liveness property p. For a state in which the
+// predicate of p is false, that function returns the changes that the predicate needs.
+// [NeededChangesOf] calls it.
 func SetNeededChanges(p *Property, wants func(Ptr) []NeededChange) {
 	m := markOf(p)
 	m.wants = wants
 	setMark(p, m)
 }
 
-// WantsOf returns what a property waits for in the cycle of its counterexample, or nil if that is unknown.
+// NeededChangesOf returns the changes that the liveness property p is waiting for in the cycle of
+// its counterexample lasso, or nil if they are unknown.
 func NeededChangesOf(p *Property, lasso *Lasso) (wants []NeededChange) {
 	cycle := []State{Path{Start: lasso.Start, Steps: lasso.Steps[:lasso.Loop]}.Last()}
 	for _, step := range lasso.Steps[lasso.Loop:] {

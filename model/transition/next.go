@@ -10,14 +10,16 @@ import (
 	"mc/model"
 )
 
-// NextFunc passes each successor of s to emit, which copies it. The emit function
-// may call other functions of the model, and it may panic. A returned error
-// becomes a [Failure]. A successor must be aligned like the fields of a state, and
-// must not change until emit returns.
+// NextFunc is a next-state function, which generates the successors of all rules at once. TLA+
+// models have one in place of a function for each rule.
+//
+// A NextFunc passes each successor of s to emit, which copies it. The emit function may call other
+// functions of the model, and it may panic. A successor must be aligned like the fields of a state,
+// and must not change until emit returns. A returned error becomes a [Failure].
 type NextFunc func(s Ptr, emit func(model.Action, Ptr)) error
 
-// SetNext makes next the successor function of sys, and derives the Expand function
-// of every rule from it. The rules must already be listed.
+// SetNext makes next the next-state function of sys, and derives the Expand function of every rule
+// from it. The field Rules must already list the rules.
 func (sys *System) SetNext(next NextFunc) {
 	if sys.Effects != nil {
 		next = sys.recallSteps(next)
@@ -37,15 +39,16 @@ func (sys *System) SetNext(next NextFunc) {
 	}
 }
 
-// Next returns the function that SetNext received, or nil.
+// Next returns the next-state function that [System.SetNext] has set, or nil.
 func (sys *System) Next() NextFunc { return sys.next }
 
-// HasNext reports whether SetNext was called. If so, expanding one rule costs as
-// much as expanding all rules.
+// HasNext reports whether the model has a [NextFunc]. If so, expanding one rule costs as much as
+// expanding all rules.
 func (sys *System) HasNext() bool { return sys.next != nil }
 
-// Sequential reports whether a breadth-first search of sys must give the result of
-// a single-threaded search with a FIFO queue.
+// Sequential reports whether a breadth-first search of sys must give the same result as a
+// single-threaded search with a FIFO queue, as in TLC. That is true of a model with a [NextFunc], a
+// Key or SideData.
 func (sys *System) Sequential() bool { return sys.next != nil || sys.Key != nil || sys.SideData != nil }
 
 // disableRulesExcept marks the rules that kept lacks as absent. Removing them would
@@ -59,7 +62,8 @@ func (sys *System) disableRulesExcept(kept *model.Model[Raw]) {
 	}
 }
 
-// AbsentRules reports for each rule whether it is absent. It returns nil if none is.
+// AbsentRules returns the Absent flag of each rule, which marks a disabled rule, by index. It
+// returns nil if no rule is absent.
 func AbsentRules(rules []Rule) (absent []bool) {
 	for i := range rules {
 		if !rules[i].Absent {

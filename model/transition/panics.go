@@ -15,9 +15,12 @@ import (
 	"mc/model"
 )
 
-// Error reports a defect of the model.
+// Error reports a bug in a model's code. Either the code panicked, or a rule produced a successor
+// that does not fit the state type.
 type Error struct {
-	Model    string
+	// Model is the name of the model.
+	Model string
+	// Detail describes the bug, and says where it occurred.
 	Detail   string
 	Overflow bool // a rule could not encode a successor; otherwise model code panicked
 
@@ -25,9 +28,11 @@ type Error struct {
 	Cause string
 }
 
+// Error returns the name of the model and the description of the bug.
 func (e *Error) Error() string { return "model " + e.Model + ": " + e.Detail }
 
-// ErrAbandoned reports that the caller stopped an expansion with Abandon.
+// ErrAbandoned is the error that a [Stepper] returns if its caller has stopped the generation of
+// successors with [Stepper.Abandon].
 var ErrAbandoned = errors.New("core: the expansion of a state was abandoned")
 
 // activity records which model code is running.
@@ -59,10 +64,12 @@ const (
 	temporalPredicate
 )
 
-// Abandon stops the expansion in progress. It does not return.
+// Abandon stops the generation of successors from inside a visit function. It does not return. The
+// enclosing call of Successors or Guard returns [ErrAbandoned].
 func (g *Stepper) Abandon() { panic(ErrAbandoned) }
 
-// Guard runs do and returns a panic as an [Error], a [Failure] or [ErrAbandoned].
+// Guard calls do, which may run model code, and converts a panic to an error. That error is an
+// [*Error], a [*Failure] or [ErrAbandoned].
 func (g *Stepper) Guard(do func()) (err error) {
 	outer := g.activity
 	defer func() {
@@ -87,18 +94,21 @@ func (g *Stepper) Guard(do func()) (err error) {
 	return nil
 }
 
-// Evaluating attributes panics to property p in state s, until Evaluated is called.
+// Evaluating records that the caller is about to evaluate property p in state s. If the model
+// panics before the next call of Evaluated, the error names that property and state.
 func (g *Stepper) Evaluating(p *Property, s Ptr) {
 	g.function, g.property, g.argument = predicate, p, s
 }
 
-// EvaluatingTemporal is Evaluating for a group of liveness properties and fairness conditions.
+// EvaluatingTemporal is like [Stepper.Evaluating], but attributes a panic to the liveness
+// properties and fairness conditions as a group.
 func (g *Stepper) EvaluatingTemporal(s Ptr) { g.function, g.argument = temporalPredicate, s }
 
-// Evaluated ends the effect of Evaluating.
+// Evaluated records that the evaluation that Evaluating or EvaluatingTemporal announced has ended.
 func (g *Stepper) Evaluated() { g.function = noFunction }
 
-// DecidedIn is [model.Property.DecidedIn], with panics attributed to p.
+// DecidedIn reports whether state s violates the invariant p or satisfies the goal p, and why. It
+// calls [model.Property.DecidedIn], and attributes a panic to p.
 func (g *Stepper) DecidedIn(p *Property, s Ptr) (decided bool, why error) {
 	g.Evaluating(p, s)
 	decided, why = p.DecidedIn(s)
@@ -106,7 +116,8 @@ func (g *Stepper) DecidedIn(p *Property, s Ptr) (decided bool, why error) {
 	return decided, why
 }
 
-// DecidedBy is [model.Property.DecidedBy], with panics attributed to p.
+// DecidedBy reports whether the step from before to after decides p, for example by violating an
+// action property, and why. It calls [model.Property.DecidedBy], and attributes a panic to p.
 func (g *Stepper) DecidedBy(p *Property, before Ptr, a model.Action, after Ptr) (decided bool, why error) {
 	visited := g.successor
 	g.successor = after
@@ -117,7 +128,8 @@ func (g *Stepper) DecidedBy(p *Property, before Ptr, a model.Action, after Ptr) 
 	return decided, why
 }
 
-// Premise reports whether p has no premise or s satisfies it.
+// Premise reports whether state s satisfies the premise (the precondition) of p. It returns true if
+// p has no premise.
 func (g *Stepper) Premise(p *Property, s Ptr) bool {
 	g.Evaluating(p, s)
 	holds := p.Premise == nil || p.Premise(s)
@@ -125,7 +137,8 @@ func (g *Stepper) Premise(p *Property, s Ptr) bool {
 	return holds
 }
 
-// Waived calls p.Waived, with panics attributed to p.
+// Waived returns the reason why property p does not apply in state s, or "" if p applies. It calls
+// p.Waived, which must be set, and attributes a panic to p.
 func (g *Stepper) Waived(p *Property, s Ptr) string {
 	g.Evaluating(p, s)
 	reason := p.Waived(s)

@@ -9,8 +9,9 @@ import (
 	"mc/model/profile"
 )
 
-// WithProfile returns a copy of t that has the profile p, as do the models that it builds.
-// A program that copies the template keeps the profile, and so does one that calls its New.
+// WithProfile returns a copy of the template t that has the profile p, as do all the models that it
+// builds. A profile holds the facts about a particular model that steer mc's searches and verdicts.
+// The profile survives if a program copies the template or calls its New function.
 func WithProfile[S comparable](t model.Template[S], p *profile.Profile) *model.Template[S] {
 	build := t.New
 	*untyped.TemplateProfile(unsafe.Pointer(&t)) = p
@@ -24,28 +25,30 @@ func WithProfile[S comparable](t model.Template[S], p *profile.Profile) *model.T
 	return &t
 }
 
-// DeclaredProfile returns the profile that WithProfile gave to t, or nil.
+// DeclaredProfile returns the profile that [WithProfile] has attached to the template t, or nil.
 func DeclaredProfile[S comparable](t *model.Template[S]) *profile.Profile {
 	return *untyped.TemplateProfile(unsafe.Pointer(t))
 }
 
-// SetProfile gives m its profile.
+// SetProfile attaches the profile p to the model m. See [WithProfile].
 func SetProfile[S comparable](m *model.Model[S], p *profile.Profile) {
 	*untyped.ModelProfile(unsafe.Pointer(m)) = p
 }
 
-// Profile returns the profile of the model, which is never nil.
+// Profile returns the model's profile, which holds the facts about this model that steer mc's
+// searches and verdicts. The result is never nil.
 func (sys *System) Profile() *profile.Profile { return profileAt(unsafe.Pointer(&sys.definition)) }
 
 func profileAt(m unsafe.Pointer) *profile.Profile {
 	return cmp.Or(*untyped.ModelProfile(m), profile.None)
 }
 
-// Profile returns the profile of the template's models, which is never nil.
+// Profile returns the profile of the models that t builds. See [WithProfile]. The result is never
+// nil.
 //
-// A template that forwards the exported fields of another declares no profile, but its models
-// have one. Profile therefore builds a model once: with the default constants, or with set if the
-// template rejects those.
+// A template that forwards the exported fields of another template declares no profile, although
+// its models have one. In that case Profile builds one model to find out. It uses the default
+// constants, or the constants in set if the template rejects the defaults.
 func (t *Template) Profile(set map[string]string) *profile.Profile {
 	if t.profile == nil {
 		return profile.None

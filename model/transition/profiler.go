@@ -5,7 +5,8 @@ import (
 	"time"
 )
 
-// A Profiler explains why one search is slow or endless. It affects no result.
+// Profiler explains why one search of a TLA+ specification is slow or does not end. It never
+// affects the search's result.
 type Profiler interface {
 	// IsSlow reports whether one formula has made the search slow so far. It may be called during the search.
 	IsSlow(Effort) bool
@@ -15,25 +16,32 @@ type Profiler interface {
 	Bottlenecks(SearchEnd) []string
 }
 
-// Effort counts what a search has done.
+// Effort counts the work that a search has done so far, for a [Profiler].
 type Effort struct {
-	Expanded, Generated uint64 // states
-	Symmetric           bool   // the search has applied the model's symmetry to each generated state
+	// Expanded and Generated are the numbers of states that the search has expanded and generated.
+	Expanded, Generated uint64
+	// Symmetric is true if the search has applied the model's symmetry to each generated state.
+	Symmetric bool
 }
 
-// Ending describes the end of a search to a Profiler.
+// SearchEnd describes a search that has ended, so that a [Profiler] can look for its bottlenecks.
 type SearchEnd struct {
 	Effort
-	Stopped bool   // by a limit or an interrupt
-	Rules   []Rule // as the search has used them
+	// Stopped is true if a limit or an interrupt ended the search.
+	Stopped bool
+	// Rules has the rules that the search used.
+	Rules []Rule
 
-	// States are evenly spaced, with the latest first, and have the original encoding.
-	// A search that keeps its states in files has none.
+	// States is an evenly spaced sample of the visited states, in the original encoding, with the
+	// latest state first. It is empty if the search kept its states in files.
 	States [][]uint64
-	Depth  int
+	// Depth is the depth that the search reached.
+	Depth int
 
-	// The Profiler limits its own work by counting. These limits apply in addition.
-	Context   context.Context
-	PhaseTime time.Duration // for each of its few phases; 0 means no limit
-	Memory    uint64        // of the search; 0 means no limit
+	// Context cancels the Profiler's analysis. The Profiler also limits its work by counting it.
+	Context context.Context
+	// PhaseTime limits each of the few phases of the analysis. Zero means no limit.
+	PhaseTime time.Duration
+	// Memory is the search's memory limit in bytes. Zero means no limit.
+	Memory uint64
 }

@@ -18,8 +18,9 @@ import (
 	"mc/model"
 )
 
-// Set numbers distinct states and links each to its parent. It holds fewer than
-// 2^31 states and is not safe for concurrent use.
+// Set is the set of visited states of a small, single-threaded search. It numbers the states from 0
+// in the order of insertion, and links each state to its parent, so that it can rebuild traces. A
+// Set holds fewer than 2^31 states, and is not safe for concurrent use.
 type Set struct {
 	size    uintptr // bytes of a state
 	stride  int     // words of a record: the state, then its key if keyOf is set
@@ -38,10 +39,12 @@ type entry struct {
 	action model.Action
 }
 
-// NewSet returns an empty Set for records of size bytes, such as packed states.
+// NewSet returns an empty [Set] whose elements are byte sequences of the given size, such as packed
+// states.
 func NewSet(size int) *Set { return newSet(uintptr(size), nil, 0) }
 
-// NewSet returns an empty Set for the states of sys. It deduplicates by Key, if set.
+// NewSet returns an empty [Set] for the states of sys. If sys has a Key function, the Set treats
+// states with the same key as equal.
 func (sys *System) NewSet() *Set { return newSet(sys.size, sys.Key, sys.KeyWords) }
 
 func newSet(size uintptr, keyOf func(Ptr, []uint64), keyWords int) *Set {
@@ -51,10 +54,10 @@ func newSet(size uintptr, keyOf func(Ptr, []uint64), keyWords int) *Set {
 		shift: bits.Len(uint(chunkWords / 2 / stride)), table: make([]int32, 16), seed: maphash.MakeSeed()}
 }
 
-// Len returns the number of states.
+// Len returns the number of states in the set.
 func (set *Set) Len() int { return len(set.entries) }
 
-// Bytes returns the memory that the set occupies.
+// Bytes returns the number of bytes of memory that the set occupies.
 func (set *Set) Bytes() uint64 {
 	return uint64(len(set.chunks))*uint64(8*set.stride<<set.shift) +
 		uint64(cap(set.entries))*uint64(unsafe.Sizeof(entry{})) + uint64(len(set.table))*4
@@ -64,10 +67,10 @@ func (set *Set) record(n int) []uint64 {
 	return set.chunks[n>>set.shift][n&(1<<set.shift-1)*set.stride:][:set.stride]
 }
 
-// At returns state n, which the caller must not modify.
+// At returns the state with the number n. The caller must not modify it.
 func (set *Set) At(n int) Ptr { return PtrOf(&set.record(n)[0]) }
 
-// BytesAt returns the memory of state n, which the caller must not modify.
+// BytesAt returns the bytes of the state with the number n. The caller must not modify them.
 func (set *Set) BytesAt(n int) []byte { return bytesAt(set.At(n), set.size) }
 
 // identity returns the bytes that distinguish a state with the given key.
@@ -95,14 +98,15 @@ func (set *Set) probe(s Ptr) (slot *int32, hash uint32) {
 	}
 }
 
-// Find returns the number of s, or -1 and false.
+// Find returns the number of state s and true, or -1 and false if s is not in the set.
 func (set *Set) Find(s Ptr) (n int, ok bool) {
 	slot, _ := set.probe(s)
 	return int(*slot) - 1, *slot != 0
 }
 
-// Add returns the number of s. If s is new, Add copies it and records that action a
-// leads to it from state parent. The parent of a root is -1.
+// Add inserts a copy of s unless the set already has that state, and returns the state's number.
+// For a new state, Add records that action a leads to it from the state with the number parent.
+// Pass -1 as the parent of an initial state.
 func (set *Set) Add(s Ptr, parent int, a model.Action) (n int, added bool) {
 	slot, hash := set.probe(s)
 	if *slot != 0 {
@@ -134,17 +138,19 @@ func (set *Set) grow() {
 	}
 }
 
-// Parent returns the parent of state n and the action that leads from it.
+// Parent returns the number of the parent of state n, and the action that leads from the parent to
+// state n. The parent of an initial state is -1.
 func (set *Set) Parent(n int) (int, model.Action) {
 	return int(set.entries[n].parent), set.entries[n].action
 }
 
-// SetParent replaces the link of state n. The caller must not create a cycle.
+// SetParent replaces the parent and the action that are recorded for state n. The caller must not
+// create a cycle.
 func (set *Set) SetParent(n, parent int, a model.Action) {
 	set.entries[n].parent, set.entries[n].action = int32(parent), a
 }
 
-// Chain returns the numbers of the states from a root to state n.
+// Chain returns the numbers of the states on the recorded path from an initial state to state n.
 func (set *Set) Chain(n int) (chain []int) {
 	for ; n >= 0; n, _ = set.Parent(n) {
 		chain = append(chain, n)
@@ -153,7 +159,7 @@ func (set *Set) Chain(n int) (chain []int) {
 	return chain
 }
 
-// Path returns the stored states and actions from a root to state n.
+// Path returns the recorded trace from an initial state to state n.
 func (set *Set) Path(n int) Path {
 	chain := set.Chain(n)
 	path := Path{Start: newState(set.At(chain[0]), set.size)}

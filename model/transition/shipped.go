@@ -21,8 +21,10 @@ func snapshotOf(sys *System) snapshot {
 	return snapshot{model: m}
 }
 
-// CoverFairness extends the declarations of a model to its current fairness assumptions, each of which
-// treats all participants alike. It copies them, so the declarations do not cover a later addition or edit.
+// CoverFairness declares that the model's abstractions and [Cycles] are also valid under its
+// current fairness assumptions. Each assumption must treat all participants alike. Call it after
+// [SetAbstraction]. CoverFairness copies the assumptions, so the declaration does not cover one
+// that is added or edited later.
 func CoverFairness[S comparable](m *model.Model[S]) {
 	sys := Of(m)
 	shipped := &sys.attached().shipped
@@ -35,11 +37,14 @@ func CoverFairness[S comparable](m *model.Model[S]) {
 	}
 }
 
-// IsShipped reports whether sys has the actions, constraint and initial states that it had at [SetAbstraction],
-// no other symmetry, and whether [CoverFairness] covers the given assumptions. It is false for a model without declarations.
+// IsShipped reports whether sys still behaves as it did when its author called [SetAbstraction].
+// The model must have the same actions, state constraint and initial states, and no other symmetry.
+// [CoverFairness] must also have covered the given assumptions. The result is false if
+// SetAbstraction was never called.
 //
-// This test guards every declaration about the model: its abstractions, its [Cycles], the use of
-// its symmetry where no user has asked for that, and the theorems about its TLA+ counterpart.
+// A user can edit a built-in model, so mc relies on a declaration about the model only if this test
+// passes. That applies to the abstractions, the [Cycles], any use of symmetry that the user has not
+// requested, and the theorems about the model's TLA+ counterpart.
 func (sys *System) IsShipped(assumptions ...*Fairness) bool {
 	a := sys.attached()
 	if a == nil {

@@ -14,15 +14,22 @@ import (
 	"mc/model"
 )
 
-// Source describes a model that was loaded from source files. The bytes of its
-// states are valid only in one process, so traces store the values of variables.
+// Source holds the files of a model that was loaded from a TLA+ specification, and the operations
+// that only such a model supports. A Go model has no Source. The bytes of a TLA+ state are valid
+// only in one process, so traces store the values of the variables instead.
 type Source struct {
-	Module  string            // the path of the root module, as the user gave it
-	Config  string            // the path of the configuration file
-	Library []string          // the module search path
-	Files   []SourceFile      // the modules and the configuration
-	Stale   []string          // the files whose PlusCal translation does not match their algorithm
-	Set     map[string]string // the constants that override the configuration
+	// Module is the path of the root module, as the user gave it.
+	Module string
+	// Config is the path of the configuration file.
+	Config string
+	// Library is the module search path.
+	Library []string
+	// Files has the modules and the configuration.
+	Files []SourceFile
+	// Stale lists the files whose PlusCal translation does not match their algorithm.
+	Stale []string
+	// Set has the constants that override the configuration, by name.
+	Set map[string]string
 
 	// TranslationWarnings lists the places where a PlusCal translation changes its algorithm's meaning.
 	TranslationWarnings []SourceWarning
@@ -31,39 +38,50 @@ type Source struct {
 
 	// SkippedAssumptions lists the conjuncts of assumptions that were not checked; see tla.Options.ForProof.
 	SkippedAssumptions []SourceWarning
-	// Slips returns the mistakes that hide something from a search. The argument says that this
-	// process has made the whole search. Otherwise Slips may examine some states by itself.
+	// Slips returns the likely mistakes in the specification that hide steps or violations from a
+	// search. Pass true if this process has performed the entire search. Otherwise Slips may
+	// examine some states itself.
 	Slips func(isSearched bool) []LintFinding
-	// OpenSuspects returns the mistakes that hide nothing in the states examined so far.
+	// OpenSuspects returns the likely mistakes that have hidden nothing in the states examined so
+	// far.
 	OpenSuspects func() []LintFinding
-	// Ambiguity returns nil unless a check must also cover the System that OtherSide loads.
+	// Ambiguity returns nil unless a module's PlusCal algorithm and translation differ in such a
+	// way that a check must cover both.
 	Ambiguity func() *Ambiguity
+	// OtherSide loads the System for the side of that ambiguity that this System does not have.
 	OtherSide func() (*System, error)
-	// Views is nil unless a property may depend on a variable that the VIEW omits.
+	// Views describes the additional searches that the VIEW needs. It is nil unless a property may
+	// depend on a variable that the VIEW omits.
 	Views *Views
-	// Mute makes the worker print nothing.
+	// Mute stops this worker from printing.
 	Mute func()
-	// IsFault reports whether an error is a failed assertion or an expression without a value, and not a limit of mc.
+	// IsFault reports whether an error is the specification's own, such as a failed assertion or an
+	// expression without a value. It returns false if the error comes from a limit of mc.
 	IsFault func(error) bool
 
-	// UnknownStrings lists the strings of Set that are no literals of the modules or the configuration.
+	// UnknownStrings lists the strings in Set that occur in neither the modules nor the
+	// configuration.
 	UnknownStrings []UnknownString
 
-	// Unconfigured reports that the module has no configuration and no assertion, and that no property was named.
+	// Unconfigured is true if there is nothing to check: the module has no configuration and no
+	// assertion, and the user has named no property.
 	Unconfigured bool
 	// UsesEnabled reports whether the verdict on a property depends on ENABLED or on a fairness condition.
 	UsesEnabled func(property string) bool
-	// Redefine returns the model in which the marked rules are defined as FALSE. It has states of its own.
-	// The result is nil if skipping those rules has the same effect. Use [System.Without].
+	// Redefine returns a model in which the rules that absent marks are defined as FALSE. That
+	// model has states of its own. The result is nil if skipping those rules has the same effect.
+	// Call [System.Without] instead of this function.
 	Redefine func(absent []bool) (*System, error)
-	// HiddenInputs reports that a check can read files that Inputs does not list after loading.
+	// HiddenInputs is true if a check can read files that Inputs does not yet list after loading.
 	HiddenInputs bool
 
 	// Inputs returns the data files that the model has read so far, and a digest of each
 	// environment variable that it has read.
 	Inputs func() ([]SourceFile, map[string]string)
-	Seed   *uint64 // of the random operators; nil if the model has none
-	Draws  bool    // a formula that a search evaluates depends on a random operator
+	// Seed is the seed of the random operators, or nil if the model uses none.
+	Seed *uint64
+	// Draws is true if a formula that a search evaluates depends on a random operator.
+	Draws bool
 
 	// Postconditions names the formulas that Conclude evaluates.
 	Postconditions []string
@@ -76,13 +94,14 @@ type Source struct {
 	LikeTLC bool
 	// Mismatch, if set, returns the entry of a log that no step from s matches, or nil.
 	Mismatch func(s Ptr) *Mismatch
-	// Repeatable reports whether the result of a check depends only on the inputs that were
-	// known after loading, and whether loading and checking change nothing.
+	// Repeatable is true if loading and checking have no side effects, and the result of a check
+	// depends only on the inputs that were known after loading.
 	Repeatable bool
-	// Prints reports whether a search may print, so that a user would notice a repeated step.
+	// Prints is true if a search may print, so that a user would notice a repeated step.
 	Prints bool
 
-	// UseBudget makes the Systems that the specification builds from now on obey the budget of ctx.
+	// UseBudget applies the time and memory limits that ctx carries to the Systems that the
+	// specification builds from now on.
 	UseBudget func(ctx context.Context)
 
 	// Names lists the variables. System.Digest appends eight bytes for each of them.
@@ -92,12 +111,15 @@ type Source struct {
 	// It abbreviates a value whose text is longer than MaxShown bytes.
 	Variables func(s Ptr) []model.Field
 
-	// Unabbreviated is like Variables, for the traces of releases that abbreviated nothing.
+	// Unabbreviated is like Variables, but abbreviates no value. It serves the traces of earlier
+	// releases of mc, which have such values.
 	Unabbreviated func(s Ptr) []model.Field
 
-	// Alias, if set, returns what a trace shows for s when next follows it.
+	// Alias, if set, evaluates the configuration's ALIAS. The result is what a trace shows for
+	// state s when the state next follows it.
 	Alias func(s, next Ptr) model.View
-	// WriteAlias is set if the ALIAS writes files, which Alias skips. It performs those writes for the state at a level.
+	// WriteAlias is set if the ALIAS writes files. It is like Alias, but also performs those
+	// writes, for the state at the given depth.
 	WriteAlias func(s, next Ptr, level int) model.View
 
 	// Explain returns the reason why s, or the step from before to s, violates the named
@@ -108,8 +130,9 @@ type Source struct {
 	// Label returns the name and the arguments of an action of a labelled System.
 	Label func(a model.Action) Label
 
-	// StepsTo passes the labelled actions of a rule that lead from s to next to accept, until it
-	// returns true. It avoids listing the other successors, and ends silently at an evaluation error.
+	// StepsTo finds the instances of a rule that lead from s to next, and passes their labelled
+	// actions to accept until accept returns true. It avoids listing the other successors, and ends
+	// silently at an evaluation error.
 	StepsTo func(s Ptr, rule int, next Ptr, accept func(model.Action) bool)
 
 	// NewScope returns a Scope with the definitions of the root module. Unless readFiles is
@@ -119,32 +142,38 @@ type Source struct {
 	// Defines reports whether the root module defines or imports a name.
 	Defines func(name string) bool
 
-	// Disabled explains the actions that have no step in s. Of an action with very many
-	// instances, it omits those with the fewest true conjuncts.
+	// Disabled explains why each action that has no step in s is disabled. If an action has very
+	// many instances, the list omits those with the fewest true conjuncts, and omitted counts them.
 	Disabled func(s Ptr) (list []Disabled, omitted int, err error)
 
 	// WhyDisabled returns a clause that says why an action with the given arguments has no step in s.
 	// It also reports whether the quantifiers and guards around the action allow those arguments.
 	WhyDisabled func(s Ptr, rule string, args []string) (reason string, exists bool)
 
-	// UnusedSymmetry returns a SYMMETRY that the configuration lacks and that is sound for it, or nil.
-	// It may be called during a search.
+	// UnusedSymmetry suggests a SYMMETRY that would be sound but that the configuration lacks, or
+	// returns nil. It may be called during a search.
 	UnusedSymmetry func() *SymmetryDefinition
 
-	// Edits compares the specification with some built-in modules. A property may have the definition of any release.
+	// Edits compares the specification with the built-in modules that originals names, and returns
+	// the changes that can hide a violation. A property counts as unchanged if it has the
+	// definition of any release of mc.
 	Edits func(originals, properties []string) Edits
 
-	// Versions compares the specification with another one.
+	// Versions compares the specification with another version of it.
 	Versions *Versions
 
-	// Sizes returns the literal numbers, and the sizes of the literal sets, that the behavior uses by name.
+	// Sizes returns the values of the named numbers, and the sizes of the named sets, that the
+	// specification's behavior uses. It covers only literal numbers and sets.
 	Sizes func() map[string]int
-	// PropertyDigests describes the checked properties and some others, by name.
+	// PropertyDigests returns the hashes of the checked properties and of the named other
+	// properties, by the name of the property.
 	PropertyDigests func(others ...string) map[string][]PropertyDigest
 
-	// Weakened returns the definition through which a property may require less than before, or "". The constants
-	// in parameters may differ if the actions use them, they are not switches of the property, and it reads a variable
-	// that is not in same. The definitions in all releases of the built-in modules in originals count as equal.
+	// Weakened returns the name of a definition through which a property may require less than it
+	// did when the hashes in before were taken, or "" if there is none. A constant in parameters
+	// may differ if the actions use it, it does not turn a part of the property on or off, and the
+	// property reads a variable that is not in same. The definitions in all releases of the
+	// built-in modules in originals count as equal.
 	Weakened func(property string, before []PropertyDigest, parameters, same, originals []string) string
 
 	// Outline locates the initial predicate and the actions.
@@ -153,42 +182,48 @@ type Source struct {
 	// Subactions returns the steps from s as TLC names them. After an error, it returns
 	// the steps that precede the error.
 	Subactions func(s Ptr) ([]Subaction, error)
-	// SubactionTo returns the first of those steps that leads to next, without listing the others.
-	// It reports false if an error or an interrupt comes first.
+	// SubactionTo returns the first of the steps of Subactions that leads to next, without listing
+	// the others. It returns false if an error or an interrupt comes first.
 	SubactionTo func(s, next Ptr) (_ Subaction, found bool)
 
-	// UseLabels changes a copy of the System that owns this Source to its labelled form.
+	// UseLabels converts a copy of the System that owns this Source to its labelled form. Call
+	// [System.Labelled] instead of this function.
 	UseLabels func(sys *System)
 
 	// KeepArguments makes the labelled System that owns this Source record the arguments of its
-	// actions for Arguments, which returns them without abbreviation and with finite sets listed.
+	// actions.
 	KeepArguments func()
-	Arguments     func(a model.Action) []model.Field
-	// FormerNames returns a map for each earlier way of naming the actions; see former_names.go. A map has the
-	// former names of every action, among which "" stands for the present label.
+	// Arguments returns the recorded arguments of an action. It abbreviates no value, and lists the
+	// elements of finite sets.
+	Arguments func(a model.Action) []model.Field
+	// FormerNames returns one map for each way in which earlier releases of mc named the actions.
+	// Each map gives the former names of every action. An empty name stands for the current one.
 	FormerNames func() []map[string][]string
-	// Reload loads the same text with other constants or properties.
+	// Reload loads the same source text again, with other constants or properties.
 	Reload func(Reload) (*System, error)
 	// Constants returns the values that the configuration and Set assign.
 	Constants func() map[string]string
 	// NextUses reports whether the next-state relation uses a definition, directly or not.
 	NextUses func(name string) bool
 
-	// InnerActions, if set, examines the named actions inside the rules after a search.
+	// InnerActions, if set, determines which of the named actions inside the rules a finished
+	// search has taken.
 	InnerActions func(FinishedSearch) InnerActions
 
 	// Excluded returns a clause that names the constraint which excludes s or the step to s, or "" if none does.
 	// For an initial state, before is nil.
 	Excluded func(before, s Ptr) string
 
-	// ForTests prepares the labelled System that owns this Source for generated tests.
+	// ForTests returns the data that mc needs to generate tests from the labelled System that owns
+	// this Source.
 	ForTests func() (*TestSource, error)
 	// Whole is like Unabbreviated, but it returns an error if a value is too long even for that.
 	Whole func(s Ptr) ([]model.Field, error)
 }
 
-// WithoutPostconditions returns the system for a search that only serves another check, such as
-// the search for a cycle in a random walk. Postconditions can have effects.
+// WithoutPostconditions returns a form of the model after whose search mc neither evaluates
+// postconditions nor examines inner actions. Use it for a search that only serves another check,
+// such as the search for a cycle in a random walk, because postconditions can have side effects.
 func (m *System) WithoutPostconditions() *System {
 	if m.Source == nil {
 		return m
@@ -198,54 +233,82 @@ func (m *System) WithoutPostconditions() *System {
 	return &system
 }
 
-// SymmetryDefinition defines the permutations of some sets of interchangeable model values.
+// SymmetryDefinition is TLA+ text that mc suggests to a user whose configuration could use a
+// SYMMETRY. The text defines the permutations of some sets of interchangeable model values.
 type SymmetryDefinition struct {
-	Sets         []string // their names in the root module
+	// Sets has the names of those sets in the root module.
+	Sets []string
+	// Permutations is the number of permutations.
 	Permutations int
-	Name         string   // of the definition
-	Lines        []string // for the end of the root module
+	// Name is the name of the definition.
+	Name string
+	// Lines is the text to add at the end of the root module.
+	Lines []string
 }
 
-// TestSource has what generated tests need from a Source. Its actions are inner actions: in
-// Next == IF x > 0 THEN A ELSE B, they are A and B, whereas the rule is Next.
+// TestSource holds the data that mc needs to generate tests from a TLA+ specification. Its actions
+// are the inner actions. For example, in Next == IF x > 0 THEN A ELSE B, they are A and B, whereas
+// the System's rule is Next.
 type TestSource struct {
-	Next   NextFunc
-	Names  [][]string            // of the inner actions of each rule
-	Calls  map[model.Action]Call // the actions that Next has emitted, and their outer actions
-	Fields map[string]bool       // the field names of records, as opposed to the keys of functions
+	// Next generates the successors of a state, labelled with inner actions.
+	Next NextFunc
+	// Names has the names of the inner actions of each rule.
+	Names [][]string
+	// Calls describes each action that Next has emitted so far.
+	Calls map[model.Action]Call
+	// Fields has the field names of records, which distinguishes them from the keys of functions.
+	Fields map[string]bool
 }
 
-// Call is an instance of an action.
+// Call describes one instance of an inner action in a [TestSource].
 type Call struct {
-	Name  string
-	Outer model.Action // the action that a trace has for the same step
+	// Name is the name of the inner action.
+	Name string
+	// Outer is the action that an ordinary trace has for the same step.
+	Outer model.Action
 }
 
-// Summary describes a finished search.
+// Summary describes a finished search to the postconditions of a TLA+ specification, which can read
+// its statistics and its counterexample.
 type Summary struct {
+	// Status has the final counts of the search.
 	Status
-	Counterexample *Lasso      // may be nil
-	Closing        *Transition // the step back to the start of its cycle, or nil
-	Cancelled      func() bool // may be nil
+	// Counterexample is the counterexample that the search found, or nil.
+	Counterexample *Lasso
+	// Closing is the step back to the start of the counterexample's cycle, or nil.
+	Closing *Transition
+	// Cancelled, if set, reports whether the evaluation of the postconditions must stop.
+	Cancelled func() bool
 }
 
-// Postcondition is the result of a formula that is evaluated after a search.
+// Postcondition is the result of a TLA+ POSTCONDITION, a formula that is evaluated once after a
+// search.
 type Postcondition struct {
+	// Name and Location identify the formula.
 	Name, Location string
-	Failure        string // why the formula is false; empty if it is true
-	Err            error  // why the formula has no value
+	// Failure says why the formula is false. It is empty if the formula is true.
+	Failure string
+	// Err is set if the formula could not be evaluated.
+	Err error
 }
 
-// Mismatch describes the first entry of a log that a specification does not allow.
+// Mismatch describes the first entry of a log that a TLA+ specification does not allow. It explains
+// why the validation of a real system's log against the specification has failed.
 type Mismatch struct {
-	File     string
-	Line     int
-	Entry    string     // in TLA+ syntax
-	Nearest  []Disabled // the actions that got furthest
-	Excluded string     // the constraint that excludes the successors, if there are any
+	// File and Line locate the entry in the log.
+	File string
+	Line int
+	// Entry is the entry in TLA+ syntax.
+	Entry string
+	// Nearest has the actions that came closest to matching the entry.
+	Nearest []Disabled
+	// Excluded names the constraint that excludes the matching successors, if there are any.
+	Excluded string
 }
 
-// AllFiles returns the source files and then the data files, with the environment of Inputs.
+// AllFiles returns all the inputs of the model. The files are the source files, followed by the
+// data files that the model has read. The map has a digest of each environment variable that the
+// model has read.
 func (s *Source) AllFiles() (files []SourceFile, environment map[string]string) {
 	if s.Inputs != nil {
 		files, environment = s.Inputs()
@@ -253,62 +316,88 @@ func (s *Source) AllFiles() (files []SourceFile, environment map[string]string) 
 	return slices.Concat(s.Files, files), environment
 }
 
-// WholeEnvironment is the name under which [Source.AllFiles] lists a use of the environment as a whole.
+// WholeEnvironment is the key under which [Source.AllFiles] lists the digest of all environment
+// variables. The key is present if a specification reads the entire environment, and not just
+// single variables.
 const WholeEnvironment = "*"
 
-// EnvironmentDigest returns the digest of a [WholeEnvironment] with the given entries NAME=VALUE.
+// EnvironmentDigest returns the SHA-256 digest of a list of environment variables in the form
+// NAME=VALUE, regardless of their order. It is the digest for the key [WholeEnvironment].
 func EnvironmentDigest(entries []string) string {
 	return fmt.Sprintf("%x", sha256.Sum256([]byte(strings.Join(slices.Sorted(slices.Values(entries)), "\x00"))))
 }
 
-// DiagramOperator names the definition with which a module draws its states.
+// DiagramOperator is the name of the operator that a TLA+ module can define to tell mc how to draw
+// its states.
 const DiagramOperator = "TraceDiagram"
 
-// MaxShown is the length of the longest value that Source.Variables does not abbreviate.
+// MaxShown is the length in bytes of the longest TLA+ value that [Source.Variables] prints in full.
+// Longer values are abbreviated.
 const MaxShown = 1 << 20
 
-// MaxDataFile limits the bytes of a file that a model reads.
+// MaxDataFile is the size in bytes of the largest data file that a TLA+ model may read.
 const MaxDataFile = 256 << 20
 
-// SourceFile is a file with its content and the SHA-256 digest of that content.
+// SourceFile is one input file of a TLA+ model: a module, the configuration, or a data file that
+// the model reads.
 type SourceFile struct {
+	// Path is the file's path, Digest is the SHA-256 digest of its content, and Text is that
+	// content.
 	Path, Digest, Text string
-	// Copy is set for a data file, which has no Text. It is the name of the file in SourceDir.
+	// Copy is the name of the file's copy in [SourceDir]. It is set only for a data file, which has
+	// no Text.
 	Copy string
 }
 
-// Slip is a mistake that hides steps or a violation from a search. One of its first three fields is set.
+// LintFinding is a likely mistake in a TLA+ specification that hides steps or a violation from a
+// search. Exactly one of the fields Variable, Property and Summary is set.
 type LintFinding struct {
-	Variable string // an UNCHANGED discards the steps that assign this variable
-	Property string // this PROPERTY is a state predicate, which a state after the initial ones violates
-	Summary  string // describes any other mistake
-	File     string
-	Line     int
-	Message  string
-
-	IsSuspected bool // mc has examined only some states, and the mistake hides nothing in those
-}
-
-// SourceWarning is a warning about a line of a source file.
-type SourceWarning struct {
-	File    string
-	Line    int
+	// Variable names a variable that an action both assigns and declares UNCHANGED, which discards
+	// the action's steps.
+	Variable string
+	// Property names a PROPERTY that is a state predicate, and so applies only to the initial
+	// states, although a later state violates it.
+	Property string
+	// Summary describes any other kind of mistake.
+	Summary string
+	// File and Line locate the mistake.
+	File string
+	Line int
+	// Message is the warning for the user.
 	Message string
 
-	IsAmbiguity bool // the warning is that of an [Ambiguity]
+	// IsSuspected is true if mc has examined only some states, and the mistake hides nothing in
+	// those.
+	IsSuspected bool
 }
 
-// UnknownString is a string that only a setting has.
+// SourceWarning is a warning about one line of a TLA+ source file.
+type SourceWarning struct {
+	// File and Line locate the cause of the warning.
+	File string
+	Line int
+	// Message is the warning for the user.
+	Message string
+
+	// IsAmbiguity is true if the warning reports an [Ambiguity].
+	IsAmbiguity bool
+}
+
+// UnknownString is a string that occurs in a user's override of a constant, but nowhere in the TLA+
+// modules or their configuration. Such a string may be misspelled.
 type UnknownString struct {
+	// Setting is the key of Source.Set whose value contains the string.
 	Setting string
-	Literal string // in quotes
+	// Literal is the string, in quotes.
+	Literal string
 }
 
-// SourceDir is the subdirectory of a sharded run that holds a copy of each SourceFile. A module
-// or a configuration keeps its base name.
+// SourceDir is the name of the subdirectory in which a sharded run keeps a copy of each
+// [SourceFile], for its workers to load. A module or a configuration keeps its base name there.
 const SourceDir = "modules"
 
-// IsSourceCopy reports whether a file is in the SourceDir of a sharded run.
+// IsSourceCopy reports whether path is a sharded run's copy of a source file, which lies in the
+// [SourceDir] of the run directory.
 func IsSourceCopy(path string) bool {
 	const manifest = "run.json"
 	if builtin.Is(path) {
@@ -322,16 +411,20 @@ func IsSourceCopy(path string) bool {
 	return err == nil
 }
 
-// Label identifies one instance of an action.
+// Label describes one instance of a TLA+ action for users.
 type Label struct {
-	Text     string        // "Fetch(b1, 2)"
-	Args     []model.Field // the parameters and their values
-	Location string        // "Replication.tla:42"
+	// Text is the action with its arguments, such as "Fetch(b1, 2)".
+	Text string
+	// Args has the action's parameters and their values.
+	Args []model.Field
+	// Location is the action's position in the source, such as "Replication.tla:42".
+	Location string
 }
 
-// Labelled returns a System in which the Args of an action identify the values of
-// its parameters, so that Text can print them. A search does not need those values,
-// and a model with a Source is much faster without them. Other models are always labelled.
+// Labelled returns a form of sys whose actions carry the values of their parameters, so that Text
+// can print them. Use it to record or replay a trace. A search does not need those values, and a
+// TLA+ model is much faster without them. A Go model is always labelled, so Labelled returns it
+// unchanged.
 func (sys *System) Labelled() *System {
 	if sys.Source == nil {
 		return sys
@@ -339,7 +432,8 @@ func (sys *System) Labelled() *System {
 	return sys.Edit(func(s *System) { s.Source.UseLabels(s) })
 }
 
-// Arguments returns the parameters of an action with their values. A TLA+ model must be [System.Labelled].
+// Arguments returns the names and the values of the parameters of action a. For a TLA+ model, sys
+// must come from [System.Labelled].
 func (sys *System) Arguments(a model.Action) (args []model.Field) {
 	if sys.Source != nil {
 		return sys.Source.Label(a).Args
@@ -350,8 +444,9 @@ func (sys *System) Arguments(a model.Action) (args []model.Field) {
 	return args
 }
 
-// Parts returns the property with the given name. A PROPERTY of a TLA+ specification
-// consists of one property for each kind of conjunct, and their Family is its name.
+// Parts returns the properties that make up the named property, or nil if the name is unknown. Most
+// properties have one part. mc splits a TLA+ PROPERTY into one part for each kind of conjunct, such
+// as [InvariantPart], and the Family field of each part is the PROPERTY's name.
 func (sys *System) Parts(name string) (parts []*Property) {
 	if p, known := sys.Property(name); known {
 		return []*Property{p}
@@ -364,8 +459,8 @@ func (sys *System) Parts(name string) (parts []*Property) {
 	return parts
 }
 
-// PartAt returns the part of the named property that the end of path violates. If there
-// is none, it returns the last part, or nil for an unknown name.
+// PartAt returns the part of the named property (see [System.Parts]) that the end of path violates.
+// If no part is violated there, it returns the last part. It returns nil for an unknown name.
 func (sys *System) PartAt(name string, path Path) (p *Property) {
 	parts := sys.Parts(name)
 	for _, p = range parts {
@@ -378,7 +473,8 @@ func (sys *System) PartAt(name string, path Path) (p *Property) {
 	return p
 }
 
-// WholeName returns the name under which users know p, which may be a part of a property.
+// WholeName returns the name under which users know p. If p is a part of a TLA+ PROPERTY (see
+// [System.Parts]), the result is the name of that PROPERTY.
 func (sys *System) WholeName(p *Property) string {
 	if sys.Source != nil {
 		return cmp.Or(p.Family, p.Name)
@@ -386,21 +482,29 @@ func (sys *System) WholeName(p *Property) string {
 	return p.Name
 }
 
-// The kinds of conjunct of a TLA+ PROPERTY.
+// These constants name the kinds of conjunct into which mc splits a TLA+ PROPERTY. See
+// [System.Parts] and [PartName].
 const (
-	InitialPart   = "initial predicate"
+	// InitialPart is the kind of a state predicate, which must hold in the initial states.
+	InitialPart = "initial predicate"
+	// InvariantPart is the kind of a conjunct []P, where P is a state predicate.
 	InvariantPart = "invariant"
-	ActionPart    = "action property"
-	LivenessPart  = "liveness property"
+	// ActionPart is the kind of a conjunct [][A]_v, which every step must satisfy.
+	ActionPart = "action property"
+	// LivenessPart is the kind of any other temporal formula.
+	LivenessPart = "liveness property"
 )
 
-// PostconditionPart is the kind of a result that Source.Conclude gives.
+// PostconditionPart is the kind that results give to a TLA+ postcondition, which is evaluated once
+// after a search. It is used like [InvariantPart] and the other kinds of part.
 const PostconditionPart = "postcondition"
 
-// PartName returns the name of the conjuncts of one kind in a PROPERTY.
+// PartName returns the name of the part of the TLA+ PROPERTY whole that has the conjuncts of one
+// kind, such as "Spec (invariant)". See [System.Parts].
 func PartName(whole, kind string) string { return whole + " (" + kind + ")" }
 
-// PartKind returns the kind of conjunct that p stands for, or "" if p is not part of a PROPERTY.
+// PartKind returns the kind of conjunct that p stands for, such as [InvariantPart]. It returns ""
+// if p is not a part of a TLA+ PROPERTY.
 func (sys *System) PartKind(p *Property) string {
 	return strings.Trim(strings.TrimPrefix(p.Name, sys.WholeName(p)), " ()")
 }

@@ -13,17 +13,24 @@ package transition
 
 import "mc/model"
 
-// Reduction selects the normal form of states.
+// Reduction selects the function that maps each state to its normal form. A search treats states
+// with the same normal form as one state.
 type Reduction uint8
 
-// The reductions.
+// These constants are the values of [Reduction].
 const (
-	Exact    Reduction = iota // every state is its own normal form
-	Forget                    // Forgets applies, if the model has it
-	Symmetry                  // Canonical applies, if the model has it
+	// Exact applies no reduction, so every state is its own normal form.
+	Exact Reduction = iota
+	// Forget applies the model's Forgets function, if it has one. That function removes differences
+	// between states that do not affect their behavior.
+	Forget
+	// Symmetry applies the model's Canonical function, if it has one. That function maps symmetric
+	// states to one representative.
+	Symmetry
 )
 
-// ReductionFor returns the reduction of an exhaustive search.
+// ReductionFor returns the reduction that an exhaustive search uses: [Symmetry] if symmetry is
+// true, and otherwise [Forget].
 func ReductionFor(symmetry bool) Reduction {
 	if symmetry {
 		return Symmetry
@@ -31,8 +38,9 @@ func ReductionFor(symmetry bool) Reduction {
 	return Forget
 }
 
-// Stepper generates successors for one goroutine. It is not reentrant: a visit
-// function that needs successors must use another Stepper.
+// Stepper generates the initial states and the successors of a [System], for one goroutine. It
+// applies a [Reduction] on request, and converts panics in model code to errors. A Stepper is not
+// reentrant, so a visit function that needs successors must use another Stepper.
 type Stepper struct {
 	_         [16]uint64 // avoids false sharing between workers
 	sys       *System
@@ -50,16 +58,20 @@ type Stepper struct {
 	_        [16]uint64
 }
 
-// Step is an initial state or a successor. It is valid until the visit function returns.
+// Step is an initial state or a successor that a [Stepper] passes to a visit function. It is valid
+// only until that function returns.
 type Step struct {
-	Action model.Action // zero for an initial state
-	State  Ptr          // as the model produced it
+	// Action is the action that led to the state. It is zero for an initial state.
+	Action model.Action
+	// State is the state as the model produced it, before any reduction.
+	State Ptr
 
 	stepper    *Stepper
 	normalized bool
 }
 
-// Normal returns the normal form of the state. It does not change State.
+// Normal returns the normal form of the state under the Stepper's [Reduction]. It does not change
+// the field State.
 func (st *Step) Normal() Ptr {
 	g := st.stepper
 	if g.normalize == nil {
@@ -81,7 +93,8 @@ func (st *Step) Within() bool {
 	return (g.sys.Within == nil || g.Within(st.Normal())) && (initial || g.Allows(st.State))
 }
 
-// NewStepper returns a Stepper that delivers one successor at a time.
+// NewStepper returns a [Stepper] that applies the reduction r, and delivers one successor at a
+// time.
 func (sys *System) NewStepper(r Reduction) *Stepper {
 	const batch = 16
 	g := new(Stepper)
@@ -130,7 +143,7 @@ func (g *Stepper) deliver(a model.Action, s Ptr) {
 	g.successor = nil
 }
 
-// Initial visits the initial states, including duplicates.
+// Initial calls visit for each initial state, including duplicates.
 func (g *Stepper) Initial(visit func(*Step)) error {
 	return g.Guard(func() {
 		g.phase, g.visit = initializing, visit
@@ -142,15 +155,15 @@ func (g *Stepper) Initial(visit func(*Step)) error {
 	})
 }
 
-// Successors visits the successors of a state, including those that violate the
-// state constraint. The error is an [Error], a [Failure] or [ErrAbandoned].
+// Successors calls visit for each successor of the state from, including those that violate the
+// state constraint. The error is an [*Error], a [*Failure] or [ErrAbandoned].
 func (g *Stepper) Successors(from Ptr, visit func(*Step)) error {
 	return g.RuleSuccessors(allRules, from, visit)
 }
 
 const allRules = -1
 
-// RuleSuccessors is Successors for the rule with the given index.
+// RuleSuccessors is like [Stepper.Successors], but applies only the rule with the given index.
 func (g *Stepper) RuleSuccessors(rule int, from Ptr, visit func(*Step)) error {
 	g.sys.Copy(g.current, from)
 	g.visit = visit
@@ -190,10 +203,11 @@ func (g *Stepper) overflow() error {
 	return &Error{Model: g.sys.Name, Detail: "action " + g.sys.Rules[rule].Name + ": " + message, Overflow: true, Cause: message}
 }
 
-// Reduces reports whether a state can differ from its normal form.
+// Reduces reports whether the Stepper's [Reduction] has any effect on this model, so that a state
+// can differ from its normal form.
 func (g *Stepper) Reduces() bool { return g.normalize != nil }
 
-// Normalize rewrites s to its normal form.
+// Normalize replaces state s, in place, by its normal form under the Stepper's [Reduction].
 func (g *Stepper) Normalize(s Ptr) {
 	if g.normalize != nil {
 		g.function, g.argument = normalizer, s
@@ -219,7 +233,8 @@ func (g *Stepper) Allows(after Ptr) bool {
 	return g.sys.ActionConstraint == nil || g.sys.ActionConstraint(g.current, after)
 }
 
-// Key writes the deduplication key of s to key. The model must have a Key function.
+// Key computes the key by which a search detects duplicates of state s, and writes it to key. The
+// model must have the function [System.Key].
 func (g *Stepper) Key(s Ptr, key []uint64) {
 	clear(key)
 	g.function, g.argument = keyFunction, s
@@ -227,8 +242,9 @@ func (g *Stepper) Key(s Ptr, key []uint64) {
 	g.function = noFunction
 }
 
-// Identity returns the words by which a search in sequential order tells s from other
-// states: its key, after any reduction. The result is valid until the next call.
+// Identity returns the words by which a sequential search (see [System.Sequential]) distinguishes s
+// from other states. They are the key of the normal form of s, or the normal form itself if the
+// model has no Key. The result is valid until the next call.
 func (g *Stepper) Identity(s Ptr) []uint64 {
 	if g.identity == nil {
 		const padding = 16 // keeps the buffers of two workers out of one cache line
@@ -248,17 +264,21 @@ func (g *Stepper) Identity(s Ptr) []uint64 {
 	return key
 }
 
-// Narrow makes steps copy only the prefix of a state that Widest uses. The caller
-// must reject successors that have bits outside Widest.
+// Narrow speeds up steps by copying only the leading part of each state that the model's Widest
+// state uses. The caller must then reject any successor that has bits outside Widest.
 func (g *Stepper) Narrow() { g.gatherer.Narrow(g.sys.Widest) }
 
-// NoteStops sets whether the Stepper records the steps that bounds block.
+// NoteStops sets whether the Stepper records the steps that the model's bounds block.
+// [Stepper.Stops] returns them.
 func (g *Stepper) NoteStops(wanted bool) { g.gatherer.NoteStops(wanted) }
 
-// Stops is [model.Gatherer.Stops].
+// Stops returns the steps that bounds blocked in the state that was expanded last. It requires
+// NoteStops. The result is valid until the next expansion.
 func (g *Stepper) Stops() []model.BlockedStep { return g.gatherer.Stops() }
 
-// Stopped is [model.Gatherer.Stopped].
+// Stopped returns the bounds that blocked a step in the state that was expanded last. The set alone
+// has each bound that blocked a step by itself. The list jointly has the sets of bounds that
+// blocked a step together, and is valid until the next expansion.
 func (g *Stepper) Stopped() (alone model.Budgets, jointly []model.Budgets) {
 	return g.gatherer.Stopped()
 }

@@ -13,14 +13,21 @@ import (
 	"mc/model/profile"
 )
 
-// These types hold states only through pointers, so they have the same memory
-// layout as their typed counterparts.
+// These types are the types of the same names in package model, for untyped states. They hold
+// states only through pointers, so they have the same memory layout as their typed counterparts.
 type (
-	Rule        = model.Rule[Raw]
-	Steps       = model.Steps[Raw]
-	Property    = model.Property[Raw]
-	Fairness    = model.Fairness[Raw]
-	Condition   = model.Condition[Raw]
+	// Rule is an action of a model.
+	Rule = model.Rule[Raw]
+	// Steps collects the successors that a rule generates.
+	Steps = model.Steps[Raw]
+	// Property is a requirement to check, such as an invariant, a goal or a liveness property.
+	Property = model.Property[Raw]
+	// Fairness is a named fairness assumption, which consists of Conditions.
+	Fairness = model.Fairness[Raw]
+	// Condition is one fairness condition, such as the weak fairness of an action.
+	Condition = model.Condition[Raw]
+	// Obligations is a list of fairness conditions, prepared for fast evaluation on states and
+	// steps.
 	Obligations = model.CompiledConditions[Raw]
 )
 
@@ -28,45 +35,55 @@ type (
 // copy a Raw. Its Init is nil.
 type definition model.Model[Raw]
 
-// System is a model with untyped states. It has all the fields of [model.Model].
+// System is a model whose state type is known only at run time. It is either a loaded TLA+
+// specification, or a Go model that [Of] has converted. Pass a System to explorer.CheckSystem to
+// check it. Programs outside mc should treat it as opaque.
+//
+// A System has all the fields of [model.Model], such as Name, Rules and Properties. Most of the
+// fields below are optional, and only TLA+ models set them.
 type System struct {
 	definition
 
 	// Init passes each initial state to add, which copies it.
 	Init func(add func(Ptr))
 
-	// NewWorker, if set, returns an equivalent System whose functions use a private
-	// context, such as an interpreter's stack. No System of such a model is used by
-	// two goroutines at once. NewWorker itself may be called concurrently.
+	// NewWorker, if set, returns an equivalent System whose functions use a private context, such
+	// as an interpreter's stack. Two goroutines must never use one System of such a model at once.
+	// NewWorker itself may be called concurrently. See [System.ForWorker].
 	NewWorker func() *System
 
-	// NextOf, if set, is the model's NextFunc for one rule. It does not evaluate the other
-	// rules, and therefore misses their errors.
+	// NextOf, if set, is like the model's [NextFunc], but generates only the successors of one
+	// rule. It does not evaluate the other rules, and therefore misses their errors.
 	NextOf func(rule int, s Ptr, emit func(model.Action, Ptr)) error
 
 	// SkipRules, if set, stops this worker from evaluating the rules that are marked, by index.
 	// It also affects every shallow copy of the worker.
 	SkipRules func(skipped []bool)
 
-	// Refute, if set, quickly finds some rules for which NextOf would do nothing. It sets refuted, by rule.
+	// Refute, if set, quickly identifies some rules that have no step in s. It sets their elements
+	// of refuted, so that the caller need not call NextOf for them.
 	Refute func(s Ptr, refuted []bool)
 
-	// ListNext, if set, returns the successors that the NextFunc would emit, one after the other,
-	// and their rules. If it reports false, the caller must use the NextFunc. The results are
-	// valid until the next call of either function. SetNext clears ListNext.
+	// ListNext, if set, is a faster form of the [NextFunc]. It returns the words of all successors
+	// of s, one state after the other, and the rule of each. If ok is false, the caller must use
+	// the NextFunc. The results are valid until the next call of either function. SetNext clears
+	// ListNext.
 	ListNext func(s Ptr) (states []uint64, rules []uint16, ok bool)
 
-	// Pure says that the functions of the model only compute their results. They do not even
-	// print, so nobody can tell whether a call is repeated.
+	// Pure is true if the functions of the model have no side effects. They do not even print, so a
+	// search can repeat a call unnoticed.
 	Pure bool
 
-	// Key, if set, writes the deduplication key of s to KeyWords zeroed words, like
-	// a VIEW in TLC. Of the states with one key, a search keeps the first it finds.
-	Key      func(s Ptr, key []uint64)
+	// Key, if set, computes the key by which a search detects duplicates of s, like a VIEW in TLC.
+	// It writes the key to a slice of zeroed words. Among the states with one key, a search keeps
+	// the first that it finds.
+	Key func(s Ptr, key []uint64)
+	// KeyWords is the length of a key in words.
 	KeyWords int
 
-	// ActionConstraint, if set, excludes steps as Within excludes states. The
-	// properties are still checked on an excluded step and in its successor.
+	// ActionConstraint, if set, returns false for the steps that a search must not follow, as the
+	// state constraint Within does for states. The search still checks the properties on such a
+	// step and in its successor.
 	ActionConstraint func(before, after Ptr) bool
 
 	// SideData, if set, holds the values that states refer to. All workers share it.
@@ -81,18 +98,20 @@ type System struct {
 	// LimitValues, if set, limits SideData.Bytes. An evaluation that needs more ends in a
 	// Failure that wraps ErrMemory. Zero means no limit.
 	LimitValues func(bytes int64)
-	// NewCopy, if set, returns an equivalent System with SideData of its own, which is almost empty.
-	// NewCodec returns the means to move states between such Systems.
-	NewCopy  func() (*System, error)
+	// NewCopy, if set, returns an equivalent System that has its own, almost empty SideData.
+	NewCopy func() (*System, error)
+	// NewCodec, if set, returns a Codec, which moves states between such copies.
 	NewCodec func() Codec
-	// Unportable names what keeps the model from having those two functions, if that is known.
+	// Unportable names the feature that prevents the model from having NewCopy and NewCodec, if
+	// that is known.
 	Unportable string
 	// OpenCollections makes traces.NamedSystem write the members of a small.Set or a small.Queue.
 	// Otherwise it writes their private fields, which readers of released ITF exports expect.
 	OpenCollections bool
 	// LoadTime is the time that preparing the model took. It counts against a timeout.
 	LoadTime time.Duration
-	// Budget, if set, limits replays and explanations. A search has its own context and limits.
+	// Budget, if set, limits the time and memory of replays and explanations. A search has its own
+	// context and limits.
 	Budget *budget.Budget
 
 	// Digest, if set, appends bytes to buf that identify s in every process. A model
@@ -107,8 +126,8 @@ type System struct {
 	// a few nanoseconds. The count may lag, and it depends on the encoding.
 	Work func() int64
 
-	// NewTerms, if set, returns the Scope for the terms of a model without a Source.
-	// The labels map names of the model to those that a script has chosen.
+	// NewTerms, if set, returns the Scope that compiles a user's expressions about a Go model. The
+	// labels map the model's names to those that a script has chosen.
 	NewTerms func(labels map[string]string) (Scope, error)
 
 	// NewProfiler, if set, returns the Profiler for a search of this System that is about to begin.
@@ -117,37 +136,43 @@ type System struct {
 	// NewRecoder, if set, returns the Recoder for one search of this System. The argument
 	// is the System as the search uses it, after any Edit or Without.
 	NewRecoder func(original *System, r Reduction) Recoder
-	// Uncompiled says why a model that usually has a Recoder has none. It follows "because".
+	// Uncompiled says why a model that usually has a Recoder has none, as a clause that can follow
+	// "because".
 	Uncompiled string
-	// NewDecoder, if set, returns a function that converts states of the given size to this System.
-	// The description is a result of Recoding.Describe, and SideData must have been restored with it.
+	// NewDecoder, if set, returns a function that converts saved states of the given size in words
+	// to the encoding of this System. The description must come from Recoding.Describe, and the
+	// SideData that was saved with it must have been restored.
 	NewDecoder func(description []byte, words int) (func(from, to Ptr), error)
 
-	// Effects is set if the functions of the model have effects or observe the search.
-	// Begin then starts a search on this worker, and returns the Status that the search must update.
-	// Rehearse is Begin for a second search, whose effects must stay within the worker.
-	Effects         *Effects
+	// Effects is set if the functions of the model have side effects or observe the search.
+	Effects *Effects
+	// Begin starts a search of a model with Effects on this worker, and returns the Status that the
+	// search must update. Rehearse does the same for a repeated search, whose side effects must
+	// stay within the worker.
 	Begin, Rehearse func() *Status
-	// Periodic, if set, is called now and then by a search with Effects. Its error ends the search.
+	// Periodic, if set, is called at intervals during the search of a model with Effects. An error
+	// ends the search.
 	Periodic func() error
 
 	// Temporal is set if the model has properties of kind TemporalFormula.
 	Temporal *Temporal
 
-	// AuditSymmetry is set if Canonical may be unsound. It makes this worker test, in each state that
-	// it expands or checks, that the images of that state behave alike. Nil ends those tests.
+	// AuditSymmetry is set if the model's Canonical function may be unsound. After a call, this
+	// worker tests whether the permutations of each state that it expands or checks behave like
+	// that state. It records a failure in the given audit. A call with nil ends those tests.
 	AuditSymmetry func(*SymmetryAudit)
 
-	// AsymmetricPredicate, if set, says why a user's predicate forbids the use of Canonical.
+	// AsymmetricPredicate, if set, says why a user's predicate rules out symmetry reduction.
 	AsymmetricPredicate string
 
-	// Source is set if the model was loaded from source files.
+	// Source is set if the model was loaded from a TLA+ specification.
 	Source *Source
 
-	// Conjuncts, if set, lists the conjuncts of the actions for coverage, and returns the number
-	// of their counters. The error says why they cannot be counted. CountConjuncts adds the
-	// evaluations that the expansion of s needs to the counters, and reports whether it finished.
-	Conjuncts      func() (list []Conjunct, counters int, err error)
+	// Conjuncts, if set, lists the conjuncts of the actions for a coverage report, and returns the
+	// number of counters that they need. An error says why they cannot be counted.
+	Conjuncts func() (list []Conjunct, counters int, err error)
+	// CountConjuncts expands s, and adds the evaluations of each conjunct to the counters. It
+	// reports whether the expansion finished.
 	CountConjuncts func(s Ptr, counters []uint64) bool
 
 	// Render, if set, formats a state for error messages, and for traces if the
@@ -163,8 +188,9 @@ type System struct {
 	size          uintptr // exceeds the size of layout only for a model.Box
 }
 
-// SideData is an append-only table outside the states, such as interned values.
-// It counts against the memory limit and is part of every checkpoint.
+// SideData is an append-only table that holds values outside the states, such as the interned sets
+// and functions of a TLA+ model. States refer to its entries. The table counts against the memory
+// limit, and is part of every checkpoint.
 type SideData interface {
 	// Bytes returns the memory in use. It may be called at any time.
 	Bytes() int64
@@ -196,7 +222,8 @@ var untyped = reflect.Zero(reflect.TypeFor[model.Template[Raw]]().Field(0).Type)
 	CheckPlain(reflect.Type) error
 })
 
-// NewSystem returns an empty System whose states have the given type.
+// NewSystem returns a System without rules or properties, whose states have the Go type layout. The
+// caller fills in the fields.
 func NewSystem(layout reflect.Type) *System { return &System{layout: layout, size: layout.Size()} }
 
 // WithLayout returns a shallow copy of sys whose states have another type. The caller
@@ -210,7 +237,8 @@ func (sys *System) WithLayout(layout reflect.Type) *System {
 // asModel gives access to the methods of model.Model that do not copy states.
 func asModel(sys *System) *model.Model[Raw] { return (*model.Model[Raw])(&sys.definition) }
 
-// ForWorker returns a System for the use of one goroutine.
+// ForWorker returns a System that one goroutine can use while others search the same model. It
+// calls NewWorker if the model has that function, and otherwise returns sys itself.
 func (sys *System) ForWorker() *System {
 	if sys.NewWorker == nil {
 		return sys
@@ -220,8 +248,9 @@ func (sys *System) ForWorker() *System {
 	return &worker
 }
 
-// Edit returns a shallow copy of sys with change applied to it and to its workers.
-// The change must clone any slice that it modifies.
+// Edit returns a shallow copy of sys to which change has been applied. The change also applies to
+// every worker and copy that the result creates. The function change must clone any slice that it
+// modifies.
 func (sys *System) Edit(change func(*System)) *System {
 	edited := *sys
 	if sys.NewWorker != nil {
@@ -232,8 +261,9 @@ func (sys *System) Edit(change func(*System)) *System {
 	return &edited
 }
 
-// Without is [model.Model.Without]. In a TLA+ specification, the actions become FALSE, also under ENABLED and in
-// fairness conditions. The result may then be a new model, which has neither the states nor the edits of sys.
+// Without returns a model that lacks the named actions, as [model.Model.Without] does. In a TLA+
+// specification, those actions become FALSE, even under ENABLED and in fairness conditions. The
+// result may then be a newly loaded model, which shares neither the states nor the edits of sys.
 func (sys *System) Without(names ...string) (*System, error) {
 	reduced, err := sys.Skipping(names...)
 	if err != nil || sys.Source == nil {
@@ -254,7 +284,9 @@ func (sys *System) Without(names ...string) (*System, error) {
 	return redefined.Skipping(absent...)
 }
 
-// Skipping returns a model with the same states that takes no step of the named actions.
+// Skipping returns a model that has the same state encoding as sys, but takes no step of the named
+// actions. Unlike [System.Without], it leaves the TLA+ definitions of those actions intact for
+// ENABLED and fairness.
 func (sys *System) Skipping(names ...string) (*System, error) {
 	m, err := asModel(sys).Without(sys.currentNames(names)...)
 	if err != nil {
@@ -281,7 +313,8 @@ func (sys *System) Skipping(names ...string) (*System, error) {
 	return &reduced, nil
 }
 
-// Text is [model.Model.Text].
+// Text returns the name and the arguments of an action as traces show them, such as "Fetch b2" in a
+// Go model or "Fetch(b1, 2)" in a TLA+ model.
 func (sys *System) Text(a model.Action) string {
 	if sys.Source != nil {
 		return sys.Source.Label(a).Text
@@ -289,7 +322,8 @@ func (sys *System) Text(a model.Action) string {
 	return asModel(sys).Text(a)
 }
 
-// Story is [model.Model.Story].
+// Story describes in words what the step from before to after did. For a TLA+ model, the
+// description is just the text of the action.
 func (sys *System) Story(a model.Action, before, after Ptr) model.Story {
 	if sys.Source != nil {
 		return model.Story{Title: sys.Text(a)}
@@ -297,14 +331,15 @@ func (sys *System) Story(a model.Action, before, after Ptr) model.Story {
 	return asModel(sys).Story(a, before, after)
 }
 
-// Rule is [model.Model.Rule].
+// Rule returns the index of the named rule, or -1 if the model has no such rule.
 func (sys *System) Rule(name string) int { return asModel(sys).Rule(name) }
 
-// Property is [model.Model.Property].
+// Property returns the property with the given name or alias, and reports whether it exists.
 func (sys *System) Property(name string) (*Property, bool) { return asModel(sys).Property(name) }
 
-// Select returns the parts of the named properties, in the order of the names. Nil selects
-// every property that is not OnRequest.
+// Select returns the properties that a search must check for the given names, in the order of the
+// names. One name can have several parts (see [System.Parts]). Nil selects every property that is
+// not marked OnRequest. An unknown name is an error.
 func (sys *System) Select(names []string) (selected []*Property, err error) {
 	var known []string
 	for i := range sys.Properties {
@@ -323,28 +358,34 @@ func (sys *System) Select(names []string) (selected []*Property, err error) {
 	return selected, nil
 }
 
-// FairnessNamed is [model.Model.FairnessNamed].
+// FairnessNamed returns the model's fairness assumption with the given name, and reports whether it
+// exists. The assumption model.NoFairness always exists.
 func (sys *System) FairnessNamed(name string) (*Fairness, bool) {
 	return asModel(sys).FairnessNamed(name)
 }
 
-// FairnessOf is [model.Model.FairnessOf].
+// FairnessOf returns the named fairness assumption under which the liveness property p was checked,
+// and reports whether it exists. The assumption may be the model's or the property's own.
 func (sys *System) FairnessOf(p *Property, name string) (*Fairness, bool) {
 	return asModel(sys).FairnessOf(p, name)
 }
 
-// FairnessNames is [model.Model.FairnessNames].
+// FairnessNames returns the names of the model's fairness assumptions.
 func (sys *System) FairnessNames() []string { return asModel(sys).FairnessNames() }
 
-// Obligations is [model.Model.Obligations].
+// Obligations prepares fairness conditions for fast evaluation on states and steps. It returns an
+// error if a condition names an action that the model lacks.
 func (sys *System) Obligations(conditions []Condition) (*Obligations, error) {
 	return asModel(sys).Obligations(conditions)
 }
 
-// CheckPlain is [model.Model.CheckPlain].
+// CheckPlain returns an error unless states can be copied, compared and hashed as plain bytes,
+// which an exhaustive search requires. For example, the state type must have no pointers and no
+// padding.
 func (sys *System) CheckPlain() error { return untyped.CheckPlain(sys.layout) }
 
-// Describe is [model.Model.Describe]. Without a View, it prefers Render.
+// Describe returns the structured description of state s that traces show. It uses the model's View
+// function. Without one, it uses Render, or else lists the state's fields.
 func (sys *System) Describe(s Ptr) model.View {
 	if sys.View == nil && sys.Render != nil {
 		return model.View{Lanes: []model.Lane{{Name: "state", Fields: []model.Field{{Name: "value", Value: sys.Render(s)}}}}}
@@ -352,7 +393,8 @@ func (sys *System) Describe(s Ptr) model.View {
 	return untyped.Describe(asModel(sys), sys.layout, s)
 }
 
-// Alike is [model.Model.Alike]. States with the same Key are also alike.
+// Alike reports whether the states a and b count as the same state. They do if they are equal after
+// the model's Forgets function has been applied, or if they have the same Key.
 func (sys *System) Alike(a, b Ptr) bool {
 	return untyped.Alike(asModel(sys), sys.size, a, b) || sys.Key != nil && slices.Equal(sys.keyOf(a), sys.keyOf(b))
 }
@@ -363,7 +405,9 @@ func (sys *System) keyOf(s Ptr) []uint64 {
 	return key
 }
 
-// Adds is [model.Model.Adds].
+// Adds describes how the state after differs from the state before, where the model's Forgets
+// function makes the two alike. An example is "2 partition epochs", for counters that grow in each
+// turn of a cycle. The result is "" if the states are equal or the model has no Forgets.
 func (sys *System) Adds(before, after Ptr) string {
 	if sys.Forgets == nil || sys.Equal(before, after) {
 		return ""
@@ -371,7 +415,9 @@ func (sys *System) Adds(before, after Ptr) string {
 	return sys.Forgets.Adds(before, after)
 }
 
-// Successor is [model.Model.Successor].
+// Successor applies the single action a to state s, and returns the resulting state. The result
+// enabled is false if the action cannot be taken in s. Replays use this method, which is too slow
+// for a search.
 func (sys *System) Successor(s Ptr, a model.Action) (after State, enabled bool) {
 	next := untyped.Successor(asModel(sys), sys.size, sys.Clone(s), a)
 	if next == nil {
@@ -380,7 +426,8 @@ func (sys *System) Successor(s Ptr, a model.Action) (after State, enabled bool) 
 	return sys.State(next), true
 }
 
-// DecidedAt is [model.Model.DecidedAt].
+// DecidedAt reports whether the last state or step of path violates the property p, or reaches the
+// goal p, and why.
 func (sys *System) DecidedAt(p *Property, path Path) (decided bool, why error) {
 	var before Ptr
 	var a model.Action
@@ -390,7 +437,10 @@ func (sys *System) DecidedAt(p *Property, path Path) (decided bool, why error) {
 	return untyped.DecidedAt(asModel(sys), sys.size, p, before, a, path.Last().Ptr())
 }
 
-// Assess is [model.Model.Assess].
+// Assess checks whether a lasso is a counterexample to the liveness property p: the lasso must
+// satisfy the fairness assumption f and violate p. A nil f assumes no fairness. A TLA+ formula
+// ignores f, and uses the fairness of its specification. The caller must know that the lasso is a
+// trace of the model.
 func (sys *System) Assess(p *Property, f *Fairness, lasso *Lasso) (*model.LassoEvaluation, error) {
 	if p.Kind == model.TemporalFormula {
 		return sys.assessFormula(p, lasso)

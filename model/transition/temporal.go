@@ -12,22 +12,30 @@ import (
 	"mc/model/temporal"
 )
 
-// Temporal defines the properties of kind [model.TemporalFormula].
+// Temporal holds the liveness properties and the fairness of a TLA+ specification as temporal
+// formulas. Those properties have the kind [model.TemporalFormula]. The leaves of the formulas are
+// numbered state predicates and step predicates, which are called atoms.
 type Temporal struct {
-	Fairness   []temporal.Conjunct
-	Properties map[string][]temporal.Conjunct // by the name of the property
+	// Fairness has the fairness conjuncts of the specification.
+	Fairness []temporal.Conjunct
+	// Properties has the conjuncts of each liveness property, by the name of the property.
+	Properties map[string][]temporal.Conjunct
 
-	// State and Step evaluate atoms. Step is never called for a step that repeats its state.
+	// State evaluates a state predicate in s.
 	State func(atom int, s Ptr) bool
-	Step  func(atom int, before, after Ptr) bool
+	// Step evaluates a step predicate. It is never called for a step that leaves the state
+	// unchanged.
+	Step func(atom int, before, after Ptr) bool
 
-	// Explain, if set, names the false conjunct of a state atom. It returns "" if the formula already shows it.
+	// Explain, if set, names the conjunct that makes a state predicate false in s. It returns "" if
+	// the given text of the formula already shows that conjunct.
 	Explain func(atom int, s Ptr, formula string) string
 }
 
-// ClosingStep returns the step from the last state of a lasso to the start of its cycle.
-// It prefers a step to that very state over one to a state that is only alike.
-// If mc has extended the VIEW, a cycle may repeat only the configured one.
+// ClosingStep finds the step that leads from the last state of a lasso back to the start of its
+// cycle. It prefers a step to exactly that state over a step to a state that is only alike (see
+// [System.Alike]). If mc has added variables to the VIEW, the cycle needs to repeat only the
+// configured VIEW.
 func (sys *System) ClosingStep(lasso *Lasso) (step Transition, found bool, err error) {
 	if step, found, err = sys.ExactClosingStep(lasso); !found && err == nil && sys.HasExtendedView() {
 		step, found, err = sys.WithView().ExactClosingStep(lasso)
@@ -67,12 +75,14 @@ func (sys *System) violatesWith(lasso *Lasso, closing Transition) (violates bool
 	return violates, err
 }
 
-// Repeats reports whether a state closes a cycle that starts at another, as in [System.ClosingStep].
+// Repeats reports whether the states a and b are similar enough to be the two ends of a cycle. They
+// must be alike, or must agree on the configured VIEW. See [System.ClosingStep].
 func (sys *System) Repeats(a, b Ptr) bool {
 	return sys.Alike(a, b) || sys.HasExtendedView() && sys.WithView().Alike(a, b)
 }
 
-// ExactClosingStep is [System.ClosingStep] for a cycle that repeats the whole key of sys.
+// ExactClosingStep is like [System.ClosingStep], but requires the cycle to repeat the entire Key of
+// sys, including the variables that mc has added to the VIEW.
 func (sys *System) ExactClosingStep(lasso *Lasso) (step Transition, found bool, err error) {
 	to := Path{Start: lasso.Start, Steps: lasso.Steps[:lasso.Loop]}.Last()
 	err = sys.NewStepper(Exact).Successors(lasso.Last().Ptr(), func(st *Step) {
