@@ -1,6 +1,10 @@
-package transition
+package transition_test
 
-import "testing"
+import (
+	"testing"
+
+	"mc/model/transition"
+)
 
 func TestSameAction(t *testing.T) {
 	for _, c := range []struct {
@@ -14,7 +18,7 @@ func TestSameAction(t *testing.T) {
 		{"Send(a)", "Send(a, b)", false},
 		{"Send(a)", "Take(a)", false},
 	} {
-		if got := SameAction(c.a, c.b); got != c.same {
+		if got := transition.SameAction(c.a, c.b); got != c.same {
 			t.Errorf("SameAction(%s, %s) = %v", c.a, c.b, got)
 		}
 	}
