@@ -21,7 +21,7 @@ func resolveNeeds(needs []string, constants []model.Constant) (resolved []string
 	mentionsAcks := false
 	for _, need := range needs {
 		conditions := strings.Split(need, either)
-		for i, name := range model.Speaks(need) {
+		for i, name := range model.ConstantsOf(need) {
 			c, err := findConstant(constants, name)
 			if err != nil {
 				return nil, fmt.Errorf("need %q: %w", need, err)

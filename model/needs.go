@@ -22,9 +22,9 @@ func Unmet(constants []Constant, values Values, needs []string) (unmet []string)
 	return unmet
 }
 
-// Speaks returns the names of the constants that one condition mentions. The condition has the
+// ConstantsOf returns the names of the constants that one condition mentions. The condition has the
 // syntax of [Unmet]. For "reads>1 or acks=all", the names are reads and acks.
-func Speaks(need string) (names []string) {
+func ConstantsOf(need string) (names []string) {
 	for one := range strings.SplitSeq(need, " or ") {
 		name, _, _ := strings.Cut(one, ">")
 		name, _, _ = strings.Cut(name, "=")

@@ -33,7 +33,7 @@ func TestUnmet(t *testing.T) {
 			t.Errorf("with %v, %q is met: %v", c.set, c.need, !c.met)
 		}
 	}
-	if got := model.Speaks("reads>1 or acks=1|any or kept"); !slices.Equal(got, []string{"reads", "acks", "kept"}) {
+	if got := model.ConstantsOf("reads>1 or acks=1|any or kept"); !slices.Equal(got, []string{"reads", "acks", "kept"}) {
 		t.Errorf("the condition speaks of %v", got)
 	}
 }

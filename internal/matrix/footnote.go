@@ -61,7 +61,7 @@ func (f footnote) waiting(bounds []string) string {
 // unmetReason says why a scenario does not apply to a version of e. The scenario needs a
 // condition such as "truncation=epoch-offset|epoch-pair", but a constant has another value.
 func unmetReason(e *registry.Entry, need, constant, value string) string {
-	if name, values, ok := strings.Cut(need, "="); ok && len(model.Speaks(need)) == 1 {
+	if name, values, ok := strings.Cut(need, "="); ok && len(model.ConstantsOf(need)) == 1 {
 		if feature := e.Words().Feature(name, values); feature != "" {
 			return "This scenario applies only to Kafka versions that " + feature + "."
 		}

@@ -37,7 +37,7 @@ func neededSettings(spec *specfile.Spec, entry *registry.Entry) map[string]strin
 		raised = meet(entry, raised, needs, history)
 		withEvents := raised
 		for _, need := range needs {
-			alternatives := slices.DeleteFunc(slices.Clone(events), func(s modes.Setting) bool { return !slices.Contains(model.Speaks(need), s.Name) })
+			alternatives := slices.DeleteFunc(slices.Clone(events), func(s modes.Setting) bool { return !slices.Contains(model.ConstantsOf(need), s.Name) })
 			if !slices.ContainsFunc(alternatives, isFixed) { // A user who turns one off wants no substitute.
 				withEvents = meet(entry, withEvents, []string{need}, alternatives)
 			}

@@ -329,7 +329,7 @@ func (r *resolver) listSuspects(entry *registry.Entry, values model.Values, give
 		return
 	}
 	isGiven := func(name string) bool { return given[name] != "" }
-	isOverlooked := func(need string) bool { return !slices.ContainsFunc(model.Speaks(need), isGiven) }
+	isOverlooked := func(need string) bool { return !slices.ContainsFunc(model.ConstantsOf(need), isGiven) }
 	constants, _ := entry.Constants(r.spec.Constants()) // The values are valid.
 	for _, c := range constants {
 		if isGiven(c.Name) && slices.ContainsFunc(model.Unmet(constants, values, c.Needs), isOverlooked) {

@@ -173,7 +173,7 @@ func (w *widening) begin(first *report.Outcome) {
 
 // raisable reports whether more of a budget may meet a condition.
 func (w *widening) raisable(need string) bool {
-	return slices.ContainsFunc(model.Speaks(need), func(name string) bool {
+	return slices.ContainsFunc(model.ConstantsOf(need), func(name string) bool {
 		return slices.ContainsFunc(w.list, func(b explorer.BudgetUse) bool { return b.Constant == name })
 	})
 }

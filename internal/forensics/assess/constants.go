@@ -138,7 +138,7 @@ func (k *Know) ruledOut(h *Harm, base map[string]string) Note {
 		return Note{Why: "this release does not have the bug"}
 	}
 	return k.unmet(base, slices.DeleteFunc(slices.Clone(h.Needs), func(need string) bool {
-		return slices.ContainsFunc(k.Events, func(e Event) bool { return slices.Contains(model.Speaks(need), e.Budget) })
+		return slices.ContainsFunc(k.Events, func(e Event) bool { return slices.Contains(model.ConstantsOf(need), e.Budget) })
 	}))
 }
 

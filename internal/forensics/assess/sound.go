@@ -139,7 +139,7 @@ func (c *complaints) harm(h *Harm) {
 
 func (c *complaints) needs(where string, needs []string) {
 	for _, need := range needs {
-		for _, name := range model.Speaks(need) {
+		for _, name := range model.ConstantsOf(need) {
 			if !slices.ContainsFunc(c.constants, func(one model.Constant) bool { return one.Name == name }) {
 				c.say("assess: %s: needs: there is no constant %q", where, name)
 			}
