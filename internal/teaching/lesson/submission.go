@@ -21,25 +21,32 @@ import (
 
 // Submission is one answer: an exercise file or a link.
 type Submission struct {
-	Source string         // the file, the line of a list, or the text beside the link on that line
+	Source string         // the file, the place of a row in a list, or the text of the link's row
 	Spec   *specfile.Spec // nil if Err is set
 	Err    error
 }
 
 const maxList = 8 * bounded.MiB
 
+const lessonLinkPattern = `(?:\b[a-z]+://[^\s#"<>|]*)?#lesson\?[^\s,;"<>|\]#]*`
+
 var (
-	anyLink = lazyregexp.New(`(?:\b[a-z]+://[^\s#"<>|]*)?#lesson\?[^\s,;"<>|\]#]*|\b[a-z]+://[^\s,;"<>|\]]*`)
+	lessonLink = lazyregexp.New(lessonLinkPattern)
+	anyLink    = lazyregexp.New(lessonLinkPattern + `|\b[a-z]+://[^\s,;"<>|\]]*`)
+	// escapedAmpersand matches the separator of a link that was copied from HTML.
+	escapedAmpersand = lazyregexp.New(`&(amp;)+`)
 	// specKey finds a line that only an exercise file has. A list can label its rows with "name:".
 	specKey = lazyregexp.New(`(?m)^\s*\{?\s*"?(model"?\s*:\s*["']?[\w.-]+["']?\s*(,|#.*)?$|name"?\s*:\s*["']?[\w.-]+-exercise-\d)`)
 )
+
+func unescapeAmpersands(text string) string { return escapedAmpersand.ReplaceAllString(text, "&") }
 
 // Submissions reads links, exercise files and lists of links. It passes a notice about each skipped
 // title row to notify. It also reports whether the arguments are a single link or a single exercise file.
 func (b *Book) Submissions(args []string, notify func(string)) (all []Submission, isSingle bool) {
 	isSingle = len(args) == 1
 	for i, arg := range args {
-		if links := anyLink.FindAllString(arg, -1); links != nil && filetree.Existing(arg) == "" {
+		if links := anyLink.FindAllString(unescapeAmpersands(arg), -1); links != nil && filetree.Existing(arg) == "" {
 			all = append(all, b.submissionsOf(fmt.Sprint("link ", i+1), links)...)
 			isSingle = isSingle && len(links) == 1
 			continue
