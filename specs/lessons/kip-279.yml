@@ -94,7 +94,6 @@ exercises:
       check: [remote-prefix-matches]
       limits: {states: 3000000}
     offers: [truncation, fence_fetch, strict_min_isr_hw]
-    keep: [fetch_response_hw, hw_waits_for_caught_up]
     musts:
       - claim: remote-prefix-matches
         is: holds

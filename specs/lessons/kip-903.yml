@@ -92,8 +92,6 @@ exercises:
       check: [committed-on-leader]
       limits: {states: 3000000}
     offers: [min_insync_replicas, isr_join_needs_unfenced_broker, isr_join_checks_broker_epoch, fsync_each_write]
-    keep: [fetch_response_hw, hw_waits_for_caught_up]
-    free: [min_insync_replicas]
     musts:
       - claim: committed-on-leader
         is: holds
@@ -107,8 +105,15 @@ exercises:
     kind: schedule
     most: 8
     task: >-
-      Make the leader lack a committed record, with KIP-903 and min.insync.replicas=1. Add at most 6 steps, without planned or unclean elections.
+      Make the leader lack a committed record, with KIP-903 and min.insync.replicas=1. Add at most 6 steps,
+      without process crashes, planned or unclean elections, or reconfiguration.
     added: [unclean_elections, admin_unclean_elections]
+    offers: [Produce, Fetch, FetchEarly, Respond, Learn, ProposeShrink, LagTimeout,
+             AlterPartition, LateAlterPartition, AlterPartitionAnswer,
+             AckCheck, Read, Poll, ListLatest, ProduceTimeout, Retry, WriteMarker, AbortHanging,
+             ShutDown, Stop, Restart, Checkpoint, Flush, DeleteRecords, Retain, AskLatest, AskEarliest,
+             Fence, Unfence, LossyCrash, PartialCrash, LoadingCrash, LoseAnswer, Resend, PartitionFails,
+             ReplaceDisk, DirFails, LoadFails, HalfAppend]
     commands: [learn, fence, unfence, power-failure, restart]
     start: |
       model: kafka

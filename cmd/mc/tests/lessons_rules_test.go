@@ -59,9 +59,7 @@ func TestAnswersObeyEveryRestriction(t *testing.T) {
 	for _, l := range book.Lessons {
 		for n, e := range l.Exercises {
 			name, start := l.ExerciseName(n+1), l.File(n+1, 0)
-			right := answers[slices.IndexFunc(answers, func(a answer) bool {
-				return a.exercise == name && a.says == "" && !strings.Contains(a.set, "generation")
-			})]
+			right := answers[slices.IndexFunc(answers, func(a answer) bool { return a.exercise == name && a.says == "" })]
 			spec, err := specfile.Parse("start.yaml", []byte(start))
 			if err != nil {
 				t.Fatal(err)
@@ -118,6 +116,40 @@ func TestForbiddenSolutionsAreIncorrect(t *testing.T) {
 			if g, err := book.Grade(spec); err != nil || g.Right || !strings.Contains(strings.Join(g.Says, " "), c.bound+"=0") {
 				t.Errorf("%+v: got %+v, %v", c, g, err)
 			}
+		}
+	}
+}
+
+// TestEquivalentAnswers changes a correct answer in ways that keep its meaning.
+func TestEquivalentAnswers(t *testing.T) {
+	testtier.Long(t)
+	t.Parallel()
+	const loss = "fence b2; fence b3; power-failure b1; restart b1; learn b1"
+	book := lessons(t)
+	for _, c := range []struct {
+		answer
+		old, new string
+	}{
+		{answer{exercise: "kip-966-exercise-2"}, "min_insync_replicas: 2", "min.insync.replicas: 3"},
+		{answer{exercise: "kip-966-exercise-2", set: "flush.messages=1"}, "replicas: 3", "replicas: 03"},
+		{answer{exercise: "kip-966-exercise-2", set: "fsync_each_write=true strict_min_isr_hw=on"}, "caught_up: off", "caught_up: false"},
+		{answer{exercise: "kip-966-exercise-2", set: "fsync_each_write=on"}, "states: 3000000", "states: 10"},
+		{answer{exercise: "kip-966-exercise-1", steps: loss}, "min_insync_replicas: 2", "min.insync.replicas: 2"},
+		{answer{exercise: "kip-966-exercise-1", steps: loss, set: "unclean.leader.election.enable=false"}, "generation:", "release:"},
+		{answer{exercise: "kip-966-exercise-1", steps: loss, set: "session_expirations=5 records=2"}, "", ""},
+		{answer{exercise: "kip-966-exercise-1", steps: "ack; look; " + loss}, "", ""},
+		{answer{exercise: "kip-966-exercise-1", steps: "read b1; " + loss}, "", ""},
+		{answer{exercise: "kip-966-exercise-1", steps: "flush b2; " + loss}, "", ""},
+		{answer{exercise: "kip-966-exercise-1", steps: "shut-down b2; fence b3; power-failure b1; restart b1; learn b1"}, "", ""},
+		{answer{exercise: "kip-101-exercise-1", numbers: "3 2 3 2", steps: "checkpoint b1"}, "fence: on", "fence: yes"},
+	} {
+		l, n, err := book.Exercise(c.exercise)
+		if err != nil {
+			t.Fatal(err)
+		}
+		text := c.text(l.File(n, 0))
+		if g := gradeText(t, book, strings.Replace(text, c.old, c.new, 1)); !g.Right || !strings.Contains(text, c.old) {
+			t.Errorf("%+v has the grade %+v", c, g)
 		}
 	}
 }

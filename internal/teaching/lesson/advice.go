@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/base/collect"
 	"mc/internal/check/registry"
 	"mc/internal/report"
 	"mc/internal/teaching/coach"
@@ -50,25 +51,30 @@ func (g *grader) goal() *report.Property {
 
 // withSteps grades the answer file with other steps. It returns nil unless they reach the goal, at any length.
 func (g *grader) withSteps(ctx context.Context, steps []schedule.Step) *grader {
-	spec := g.written.Clone()
-	spec.Steps = steps
-	if other, err := g.book.grade(ctx, spec); err == nil && other.reachesGoal {
-		return other
+	other := *g
+	other.answer, other.out, other.played, other.reachesGoal = g.answer.Clone(), Grade{}, nil, false
+	other.answer.Steps = steps
+	if err := other.run(ctx); err == nil && other.reachesGoal {
+		return &other
 	}
 	return nil
 }
 
 // progress searches from the end of the answer, with the faults that the explorer offers and those that the answer uses.
 func (g *grader) progress(ctx context.Context, goal string) (*coach.Advice, error) {
-	set, err := coach.ExerciseConstants(g.book.suite, g.entry, g.spec, g.given)
+	set, err := coach.ExerciseConstants(g.book.suite, g.entry, g.spec, collect.Merged(g.prescribed, g.changes))
 	if err != nil {
 		return nil, err
 	}
-	out, err := g.entry.Play(registry.Job{Set: set, Without: g.spec.Without}, g.script())
+	without, err := g.exercise.Without(g.entry, set, g.spec.Without)
+	if err != nil {
+		return nil, err
+	}
+	out, err := g.entry.Play(registry.Job{Set: set, Without: without}, g.script())
 	if err != nil || out.Verdict != model.Holds {
 		return nil, err
 	}
-	session, err := g.entry.Begin(set, g.spec.Without)
+	session, err := g.entry.Begin(set, without)
 	if err != nil {
 		return nil, err
 	}
@@ -82,9 +88,9 @@ func (g *grader) progress(ctx context.Context, goal string) (*coach.Advice, erro
 		task.TooLong = g.tooLong()
 	}
 	task.Accepts = func(trace []string) bool {
-		steps := slices.Clone(g.written.Steps[:len(g.start.Steps)])
+		steps := slices.Clone(g.answer.Steps[:len(g.start.Steps)])
 		for _, action := range trace[task.Given:] {
-			steps = append(steps, schedule.Step{Command: schedule.Command{Name: "do", Args: []schedule.Arg{{Values: []string{action}}}}})
+			steps = append(steps, stepFor(action))
 		}
 		return g.withSteps(ctx, steps) != nil
 	}
@@ -111,7 +117,7 @@ func (g *grader) unnecessary(ctx context.Context, goal *report.Property) (names 
 	isRight := false
 	for _, candidate := range g.removals(goal) {
 		var kept []schedule.Step
-		for i, step := range g.written.Steps {
+		for i, step := range g.answer.Steps {
 			if !slices.Contains(removed, i) && !slices.Contains(candidate, i) {
 				kept = append(kept, step)
 			}

@@ -15,27 +15,29 @@ import (
 
 // Exercise is a task that a run of the reader's file grades.
 type Exercise struct {
-	Title string   `yaml:"title"`
-	Task  string   `yaml:"task"`
-	Kind  Kind     `yaml:"kind"`
-	Start string   `yaml:"start"` // the spec to be completed, without its name
-	Keep  []string `yaml:"keep"`  // constants that say how the system is set up; of a setting
-	Free  []string `yaml:"free"`  // numbers that say how it works, and may be changed
-	Most  int      `yaml:"most"`  // actions of a schedule, or constants changed; 0: any number
-	Musts []Must   `yaml:"musts"` // in the order in which they are looked at
+	Title string `yaml:"title"`
+	Task  string `yaml:"task"`
+	Kind  Kind   `yaml:"kind"`
+	Start string `yaml:"start"` // the spec to be completed, without its name
+	Most  int    `yaml:"most"`  // actions of a schedule, or constants changed; 0: any number
+	Musts []Must `yaml:"musts"` // in the order in which they are looked at
 
 	// Hints are for numbers, by the step and what is seen: "7 leo b2".
 	Hints map[string]string `yaml:"hints"`
 
-	// Offers names the constants that a setting exercise suggests, as users spell them.
-	// It does not affect the grade. Without it, the explorer lists every constant.
+	// Offers lists everything that an answer may use: the constants that a setting exercise may change,
+	// or the actions that the steps of a schedule may take, including the given steps.
+	// Without it, the exercise offers every constant that is not a number, or every action.
 	Offers []string `yaml:"offers"`
+
+	// Requires lists the offered actions that the steps must take before they reach the goal.
+	Requires []string `yaml:"requires"`
 
 	// Added names the constants of Start that earlier versions of the exercise lacked, as users
 	// spell them. An answer may omit them, but must obey them.
 	Added []string `yaml:"added"`
 
-	// Commands names the step commands that the exercise file describes.
+	// Commands names the step commands that the exercise file explains. It does not affect the grade.
 	Commands []string `yaml:"commands"`
 	commands []schedule.Word
 }
@@ -86,6 +88,14 @@ func (e *Exercise) problems() (all []error) {
 		}
 	default:
 		complain("unknown kind %q; use schedule, setting or numbers", e.Kind)
+	}
+	if e.Kind == Numbers && e.Offers != nil {
+		complain("an exercise of the kind numbers offers nothing; remove the key offers")
+	}
+	for _, action := range e.Requires {
+		if e.Kind != Schedule || !e.offersAction(action) {
+			complain("requires names %s, which is not an offered action; add it to the offers of a schedule", action)
+		}
 	}
 	for _, m := range e.Musts {
 		if (m.Claim == "") == (m.Ask == "") || m.Hint == "" || !slices.Contains(model.Expectable(), m.Is) {

@@ -60,20 +60,23 @@ func (g *Grade) Text(w io.Writer) error {
 	return err
 }
 
-// grader looks at one file.
+// grader grades one answer.
 type grader struct {
-	book      *Book
-	lesson    *Lesson
-	exercise  *Exercise
-	start     *specfile.Spec
-	spec      *specfile.Spec
-	given     map[string]string // constants that the reader's file itself has
-	constants []model.Constant
-	entry     *registry.Entry
-	out       Grade
+	book     *Book
+	exercise *Exercise
+	start    *specfile.Spec // the exercise's own file, as written
+	answer   *specfile.Spec // as written
+	out      Grade
 
-	written     *specfile.Spec  // the answer before it was resolved
-	omitted     []string        // the settings of the exercise that the answer lacks, and that apply to it anyway
+	// The method admit sets these fields.
+	entry         *registry.Entry
+	constants     map[string]model.Constant
+	offeredBounds map[string]string // the constants that a script with each offered action needs
+	prescribed    map[string]string // the constants that start sets
+	changes       map[string]string // the offered constants that the answer changes
+	omitted       []string          // the settings of the exercise that the answer lacks, and that apply to it anyway
+
+	spec        *specfile.Spec  // start with the changes and the steps of the answer, resolved
 	played      *report.Outcome // nil unless the answer consists of valid steps
 	reachesGoal bool            // even if the answer is too long
 }
@@ -104,44 +107,59 @@ func (b *Book) grade(ctx context.Context, spec *specfile.Spec) (*grader, error) 
 	if err != nil {
 		return nil, spec.Complain("name", "%v", err)
 	}
-	g := &grader{book: b, lesson: l, exercise: &l.Exercises[n-1], spec: spec, written: spec.Clone()}
+	g := &grader{book: b, exercise: &l.Exercises[n-1], answer: spec}
 	g.out = Grade{Schema: Schema, Exercise: spec.Name, Title: g.exercise.Title, Says: []string{}}
 	if g.start, err = l.start(n); err != nil {
 		return nil, err
 	}
-	if g.unfilled() {
-		return g, nil
+	if isAdmitted, err := g.admit(); err != nil || !isAdmitted {
+		return g, err
 	}
-	g.ask()
-	if err := g.resolve(); err != nil {
-		return nil, err
+	return g, g.run(ctx)
+}
+
+// run grades an admitted answer.
+func (g *grader) run(ctx context.Context) error {
+	if err := g.prepare(); err != nil {
+		return err
 	}
-	setting := func() error { return g.setting(ctx) }
-	err = map[Kind]func() error{Schedule: g.schedule, Setting: setting, Numbers: g.numbers}[g.exercise.Kind]()
-	return g, err
+	switch g.exercise.Kind {
+	case Schedule:
+		return g.schedule()
+	case Setting:
+		return g.setting(ctx)
+	}
+	return g.numbers()
 }
 
 func (g *grader) say(format string, args ...any) {
 	g.out.Says = append(g.out.Says, fmt.Sprintf(format, args...))
 }
 
-// ask has the spec check what the exercise is about, and nothing else.
-func (g *grader) ask() {
-	g.spec.Check, g.spec.Questions, g.spec.Expect = []string{}, nil, map[string]specfile.Expectation{}
-	for i, m := range g.exercise.Musts {
+// ask makes a spec check the conditions of the exercise, and nothing else.
+func (e *Exercise) ask(spec *specfile.Spec) {
+	spec.Check, spec.Questions, spec.Expect = []string{}, nil, map[string]specfile.Expectation{}
+	for i, m := range e.Musts {
 		if m.Ask != "" {
 			name := fmt.Sprint("must-", i+1)
-			g.spec.Questions = append(g.spec.Questions, predicate.Question{Name: name, Goal: true, Text: m.Ask})
-			g.spec.Check = append(g.spec.Check, name)
-		} else if !slices.Contains(g.spec.Check, m.Claim) {
-			g.spec.Check = append(g.spec.Check, m.Claim)
+			spec.Questions = append(spec.Questions, predicate.Question{Name: name, Goal: true, Text: m.Ask})
+			spec.Check = append(spec.Check, name)
+		} else if !slices.Contains(spec.Check, m.Claim) {
+			spec.Check = append(spec.Check, m.Claim)
 		}
 	}
 }
 
-// unfilled says what the reader has left open.
-func (g *grader) unfilled() bool {
-	for i, s := range g.spec.Steps {
+// hasBlanks names each number field of the explorer that the answer leaves without a valid number.
+func (g *grader) hasBlanks() bool {
+	for _, name := range slices.Sorted(maps.Keys(g.answer.Set)) {
+		c, isKnown := g.constants[name]
+		isField := isKnown && isNumber(c) && g.exercise.Kind == Setting
+		if _, err := c.Parse(g.answer.Set[name]); isField && err != nil {
+			g.say("The constant %s needs a whole number from %d to %d.", name, c.Min, c.Max)
+		}
+	}
+	for i, s := range g.answer.Steps {
 		for _, w := range s.Expect {
 			if slices.Contains(w.Values, blank) {
 				g.say("The value for %s is still blank (__). Replace the blank with a number.", seen(i+1, w))
@@ -156,59 +174,11 @@ func seen(step int, w schedule.Want) string {
 	return strings.TrimPrefix(fmt.Sprintf("%s's %q after step %d", w.Of, w.Key, step), "'s ")
 }
 
-// otherSystem says that the file is of another system than the task: of other
-// constants, without other rules, or with another start.
-func (g *grader) otherSystem() bool {
-	was, is := g.start.Constants(), g.given
-	if g.written.Model != g.start.Model {
-		g.say("The exercise requires the model %s. Restore that name in your answer file.", g.start.Model)
-	}
-	for _, name := range slices.Sorted(maps.Keys(was)) {
-		if was[name] != is[name] {
-			g.say("The exercise requires %s=%s. Restore that value in your answer file.", name, was[name])
-		}
-	}
-	policies := g.policies()
-	for _, name := range slices.Sorted(maps.Keys(is)) {
-		if _, given := was[name]; !given && policies[name] {
-			g.say("Remove the constant %s from your answer file. This exercise does not allow changes to the protocol.", name)
-		}
-	}
-	if !slices.Equal(g.start.Without, g.spec.Without) || (g.start.Init == nil) != (g.spec.Init == nil) {
-		g.say(`This exercise does not allow changes to the disabled actions (key "without") or the initial state (key "init").`)
-	}
-	return len(g.out.Says) > 0
-}
-
-// policies are the constants that say how the protocol works, rather than how much
-// happens.
-func (g *grader) policies() map[string]bool {
-	out := map[string]bool{}
-	for _, c := range g.constants {
-		out[c.Name] = c.Switch || c.Choices != nil
-	}
-	return out
-}
-
-// otherSteps says that steps which the task gives are not there any more.
-func (g *grader) otherSteps() bool {
-	for i, s := range g.start.Steps {
-		if i >= len(g.spec.Steps) || g.spec.Steps[i].Command.String() != s.Command.String() {
-			g.say("Step %d must be \"%s\". Do not change the steps that came with the exercise.", i+1, s.Command)
-			return true
-		}
-	}
-	return false
-}
-
 func (g *grader) job() registry.Job { return suite.Job(g.spec, suite.Options(g.spec), "") }
 
 // numbers plays the schedule with each of the numbers alone, so that one which is not
 // right hides no other.
 func (g *grader) numbers() error {
-	if g.otherSystem() || g.otherSteps() {
-		return nil
-	}
 	right := 0
 	for i, s := range g.start.Steps {
 		for _, w := range s.Expect {
@@ -232,7 +202,7 @@ func (g *grader) numbers() error {
 
 // number reports whether the run shows after a step what the reader says.
 func (g *grader) number(step int, of schedule.Want) (bool, error) {
-	i := slices.IndexFunc(g.spec.Steps[step].Expect, func(w schedule.Want) bool { return w.Key == of.Key && w.Of == of.Of })
+	i := slices.IndexFunc(g.answer.Steps[step].Expect, func(w schedule.Want) bool { return w.Key == of.Key && w.Of == of.Of })
 	if i < 0 {
 		g.say("The value for %s is missing from your answer.", seen(step+1, of))
 		return false, nil
@@ -241,7 +211,7 @@ func (g *grader) number(step int, of schedule.Want) (bool, error) {
 	for _, s := range g.spec.Steps {
 		alone.Steps = append(alone.Steps, schedule.Step{Command: s.Command})
 	}
-	answer := g.spec.Steps[step].Expect[i]
+	answer := g.answer.Steps[step].Expect[i]
 	if n, err := strconv.Atoi(strings.Join(answer.Values, ",")); err == nil { // 01 means 1.
 		answer.Values = []string{strconv.Itoa(n)}
 	}
@@ -256,12 +226,12 @@ func (g *grader) number(step int, of schedule.Want) (bool, error) {
 
 // schedule plays the reader's steps.
 func (g *grader) schedule() error {
-	if g.otherSystem() || g.otherSteps() {
-		return nil
-	}
 	out, err := g.entry.Play(g.job(), g.script())
 	if err != nil {
 		return err
+	}
+	if g.takesOtherAction(out.Script) {
+		return nil
 	}
 	if script := out.Properties[0]; script.Verdict != model.Holds {
 		g.out.reason = strings.TrimSuffix(script.Witness, ".")
@@ -274,6 +244,9 @@ func (g *grader) schedule() error {
 		if err != nil || !ok {
 			return err
 		}
+	}
+	if g.lacksRequiredAction() {
+		return nil
 	}
 	g.reachesGoal = true
 	if n := out.Script.Actions; g.exercise.Most > 0 && n > g.exercise.Most {
@@ -298,12 +271,7 @@ func (g *grader) addedSteps(actions int) string {
 
 // script returns the steps of the answer, with the constants that it cannot change.
 func (g *grader) script() schedule.Script {
-	names := slices.AppendSeq([]string{}, maps.Keys(g.start.Constants()))
-	for name, isPolicy := range g.policies() {
-		if isPolicy {
-			names = append(names, name)
-		}
-	}
+	names := slices.DeleteFunc(slices.AppendSeq([]string{}, maps.Keys(g.constants)), g.mayChange)
 	return schedule.Script{Steps: g.spec.Steps, Clock: g.spec.Clock, Init: g.spec.Init, Fixed: names}
 }
 

@@ -1,6 +1,7 @@
 package lesson_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -85,6 +86,7 @@ func TestUnsound(t *testing.T) {
 		"    until: 2":                  "    from: 3\n    until: 2",
 		`, sees: "Big = 2"`:             "",
 		"most: 6":                       "commands: [juggle]",
+		"    most: 6\n":                 "    offers: [FillBig]\n    requires: [FillSmall]\n",
 		"kind: schedule":                "kind: poem",
 		"    run: pour\n":               "",
 		", hint: The big jug never has four gallons.": "",
@@ -150,6 +152,37 @@ func TestMilestones(t *testing.T) {
 		}
 		var got strings.Builder
 		if err := grade.Text(&got); err != nil || !strings.Contains(got.String(), c.want) {
+			t.Errorf("%+v: got %s, %v", c, got.String(), err)
+		}
+	}
+}
+
+// TestOffers checks that the grader and the hints follow the keys offers and requires.
+func TestOffers(t *testing.T) {
+	const pouring = "FillBig BigToSmall EmptySmall BigToSmall FillBig BigToSmall"
+	for _, c := range []struct{ keys, steps, want string }{
+		{"offers: [FillBig, BigToSmall, EmptySmall]\n    requires: [EmptySmall]", pouring, ": correct"},
+		{"offers: [FillBig, BigToSmall]", pouring, "Step 3 (do EmptySmall) takes the action EmptySmall"},
+		{"offers: [FillBig, BigToSmall]", "FillBig", "The goal can no longer be reached"},
+		{"requires: [EmptyBig]", pouring, "without the action EmptyBig"},
+		{"requires: [EmptyBig]", pouring + " EmptyBig", "without the action EmptyBig"},
+		{"offers: [FillBag]", pouring, `unknown name "FillBag", did you mean "FillBig"`},
+	} {
+		b, err := book(t, strings.Replace(jugs, "most: 6", c.keys, 1))
+		if err != nil {
+			t.Fatal(err)
+		}
+		text := "name: jugs-exercise-1\nmodel: die-hard\nsteps:\n  - do: " + strings.ReplaceAll(c.steps, " ", "\n  - do: ")
+		spec, err := specfile.Parse("answer.yaml", []byte(text))
+		if err != nil {
+			t.Fatal(err)
+		}
+		var got strings.Builder
+		grade, err := b.Grade(spec)
+		if err == nil {
+			err = grade.Text(&got)
+		}
+		if !strings.Contains(fmt.Sprint(got.String(), err), c.want) {
 			t.Errorf("%+v: got %s, %v", c, got.String(), err)
 		}
 	}

@@ -86,7 +86,7 @@ func (l *Lesson) answerText(n int, values url.Values) string {
 	case e.Kind == Setting:
 		for _, key := range slices.Sorted(maps.Keys(values)) {
 			if match := constantName.FindStringSubmatch(key); match != nil {
-				text = withConstant(text, match[1], lastValue(values, key))
+				text = withConstant(text, match[1], cmp.Or(lastValue(values, key), blank))
 			}
 		}
 	case e.Kind == Numbers:

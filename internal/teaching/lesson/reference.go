@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/base/english"
 	"mc/internal/base/program"
 	"mc/model/schedule"
 )
@@ -56,6 +57,13 @@ func (e *Exercise) Reference() []string {
 			text += ` The command takes the arguments "` + strings.Join(args[:len(args)-1], `", "`) + `" and "` + args[len(args)-1] + `".`
 		}
 		out = append(out, text)
+	}
+	if e.Offers != nil {
+		out = append(out, "Your steps may take only these actions of the model: "+english.List(e.Offers, "and")+". "+
+			program.Hint("To read about them, run `mc list actions` in a terminal."))
+	}
+	if e.Requires != nil {
+		out = append(out, "Your steps must take "+english.List(e.Requires, "and")+" before they reach the goal.")
 	}
 	return out
 }

@@ -42,44 +42,27 @@ func (g *grader) setting(ctx context.Context) error {
 	return nil
 }
 
-// changed are the constants that the reader gave other values; ok is false if that is
-// not what the task asks for.
+// changed lists the constants that the answer changes, and reports whether the exercise allows their number.
 func (g *grader) changed() (names string, ok bool) {
-	was, is := g.start.Constants(), g.given
-	policies := g.policies()
 	var list []string
-	for _, name := range slices.Sorted(maps.Keys(is)) {
-		old, given := was[name]
-		switch {
-		case given && old == is[name]:
-			continue
-		case slices.Contains(g.exercise.Keep, name) || !policies[name] && !slices.Contains(g.exercise.Free, name):
-			g.say("Do not change %s, which defines the scenario that the protocol must survive. Instead, change a constant that controls how the brokers or the controller behave.", name)
-		default:
-			list = append(list, name+"="+is[name])
-		}
+	for _, name := range slices.Sorted(maps.Keys(g.changes)) {
+		list = append(list, name+"="+g.changes[name])
 	}
-	for _, name := range slices.Sorted(maps.Keys(was)) {
-		if _, there := is[name]; !there {
-			g.say("The exercise requires %s=%s. Restore that value in your answer file.", name, was[name])
-		}
-	}
+	names = strings.Join(list, ", ")
 	switch {
-	case !slices.Equal(g.start.Without, g.spec.Without) || g.spec.Steps != nil || g.spec.Init != nil:
-		g.say(`Change only constants. Do not add or edit the keys "without", "steps" and "init" in your answer file.`)
-	case len(g.out.Says) == 0 && len(list) == 0:
+	case len(list) == 0:
 		g.say("Your answer does not change any constant yet. Give a constant another value.")
 	case g.exercise.Most > 0 && len(list) > g.exercise.Most:
-		g.say("You changed %d constants (%s), but the exercise allows you to change at most %d.", len(list), strings.Join(list, ", "), g.exercise.Most)
+		g.say("You changed %d constants (%s), but the exercise allows you to change at most %d.", len(list), names, g.exercise.Most)
 	}
-	return strings.Join(list, ", "), len(g.out.Says) == 0
+	return names, len(g.out.Says) == 0
 }
 
 // stillBroken says what became of the schedule that the task is about.
 func (g *grader) stillBroken(ctx context.Context, p *report.Property, hint string) error {
-	before := *g.start
+	before := g.start.Clone()
 	before.Check = []string{p.Name}
-	t, err := load.Resolve(g.book.suite, &before)
+	t, err := load.Resolve(g.book.suite, before)
 	if err != nil {
 		return err
 	}
@@ -87,12 +70,7 @@ func (g *grader) stillBroken(ctx context.Context, p *report.Property, hint strin
 	if err != nil || out.Properties[0].Trace == nil {
 		return err
 	}
-	rules := &Rules{Set: map[string]string{}}
-	for name, value := range g.given {
-		if before.Constants()[name] != value {
-			rules.Set[name] = value
-		}
-	}
+	rules := &Rules{Set: g.changes}
 	c, err := rules.cure().Compare(g.book.suite.Models, out.Properties[0].Trace)
 	if err != nil {
 		return err

@@ -61,6 +61,6 @@ func (e *Engine) answerFilm(q Question) (*film, error) {
 		return nil, err
 	}
 	answer := lessonExercise{Title: l.Exercises[n-1].Title, Start: q.Text}
-	err = e.exerciseFilm(l, &answer)
+	err = e.exerciseFilm(l, &l.Exercises[n-1], &answer)
 	return answer.Film, err
 }

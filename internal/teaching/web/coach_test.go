@@ -52,11 +52,13 @@ type pageFilm struct {
 }
 
 type exercise struct {
-	Start string
-	Most  int
-	Film  pageFilm
+	Start  string
+	Most   int
+	Film   pageFilm
+	Offers []string
 
-	reference *reference
+	lesson, goal string
+	reference    *reference
 }
 
 // eachExercise runs a test on every built-in exercise whose answer consists of steps.
@@ -74,6 +76,7 @@ func eachExercise(t *testing.T, test func(*testing.T, *exercise)) {
 			t.Run(l.Name, func(t *testing.T) {
 				x := exerciseOf(t, l.Name, i+1)
 				goal := e.Musts[slices.IndexFunc(e.Musts, func(m lesson.Must) bool { return m.Is == model.Violated })]
+				x.lesson, x.goal = l.Name, goal.Claim
 				x.reference = newReference(t, x.Film.Place.Set, goal.Claim)
 				test(t, x)
 			})

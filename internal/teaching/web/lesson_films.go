@@ -65,7 +65,7 @@ func (e *Engine) sceneFilm(book *lesson.Book, l *lesson.Lesson, part *lesson.Par
 }
 
 // exerciseFilm draws the steps that come with an exercise, and lists its blanks.
-func (e *Engine) exerciseFilm(l *lesson.Lesson, x *lessonExercise) error {
+func (e *Engine) exerciseFilm(l *lesson.Lesson, exercise *lesson.Exercise, x *lessonExercise) error {
 	spec, err := specfile.Parse("exercise.yaml", []byte(x.Start))
 	if err != nil {
 		return err
@@ -91,6 +91,9 @@ func (e *Engine) exerciseFilm(l *lesson.Lesson, x *lessonExercise) error {
 			return err
 		}
 	}
+	if place.Without, err = exercise.Without(t.Entry, place.Set, spec.Without); err != nil {
+		return err
+	}
 	p, err := e.at(place)
 	if err != nil {
 		return err
@@ -101,7 +104,7 @@ func (e *Engine) exerciseFilm(l *lesson.Lesson, x *lessonExercise) error {
 			return f, err
 		}
 		script := schedule.Script{Init: spec.Init, Steps: spec.Script().Steps[:steps]}
-		out, err := t.Entry.Play(registry.Job{Set: place.Set, Without: spec.Without}, script)
+		out, err := t.Entry.Play(registry.Job{Set: place.Set, Without: place.Without}, script)
 		if err != nil {
 			return nil, err
 		}

@@ -126,7 +126,7 @@ func (e *Engine) lesson(name string) (*lessonPage, error) {
 			one.Constants, err = e.placeOf(one.Start)
 		}
 		if err == nil {
-			err = e.exerciseFilm(l, &one)
+			err = e.exerciseFilm(l, &x, &one)
 		}
 		if err == nil && x.Kind == lesson.Setting {
 			err = e.settingFilm(l, &one)
