@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -12,6 +13,7 @@ import (
 	"mc/internal/check/load"
 	"mc/internal/check/replay"
 	"mc/internal/cli/exit"
+	"mc/internal/cli/outfile"
 	"mc/internal/cli/suggest"
 	"mc/internal/report"
 	"mc/model/view/stateview"
@@ -23,7 +25,7 @@ import (
 type showCommand struct {
 	Trace  string `arg:"" help:"A trace file written by mc check -o, or a spec that produces a counterexample. Use - to read the trace from standard input."`
 	Format string `placeholder:"FORMAT" help:"Output format: ${formats}. The format \"script\" is a YAML file that replays the same steps. The format \"itf\" is JSON for test drivers and libraries such as itf-py. The format \"sequence\" is a Mermaid sequence diagram. The format \"cluster\" lists operations that reproduce the trace on a real cluster. By default, the extension of the -o file selects the format; without -o, the format is text."`
-	Output string `short:"o" placeholder:"PATH" help:"Write to this file instead of standard output. A directory, such as deck/, receives a deck of SVG slides with the question, the steps, the fix and the conclusion."`
+	Output string `short:"o" placeholder:"PATH" help:"Write to this file instead of standard output. A directory, such as deck/, receives a deck of SVG slides with the question, the steps, the fix and the conclusion, and an index.html that presents them."`
 
 	Minimize bool `help:"Search for a simpler counterexample: one that violates the same property with fewer steps, brokers or faults." generic:"Search for a counterexample to the same property with fewer steps, nodes and faults."`
 	Alone    bool `help:"Leave the comparison with the fixed protocol out of the HTML report. By default, the report also shows how the same steps play out once the bug is fixed."`
@@ -46,6 +48,7 @@ func (c *showCommand) Run(env *environment) error {
 	if c.Source {
 		return c.printSource(env)
 	}
+	mayMeanDeck := c.Format == "" && c.Output != "" && filepath.Ext(c.Output) == "" && !isDirectory(c.Output) && !outfile.IsStream(c.Output)
 	c.choose()
 	format, ok := render.Find(c.Format)
 	if names := render.Names(); !ok {
@@ -66,6 +69,9 @@ func (c *showCommand) Run(env *environment) error {
 	}
 	if c.selectsSteps() && c.Format != "text" && c.Format != "svg" {
 		return usage("--format %s always has the whole trace; use --from and --until with text or svg", c.Format)
+	}
+	if mayMeanDeck {
+		env.notify(fmt.Sprintf("%s has no extension, so it receives text; for a deck of slides, name a directory, such as -o slides/", c.Output))
 	}
 	limits := c.limitFlags
 	if c.Minimize && c.Memory > 0 { // The limit is for the minimization, and the program needs memory beside it.

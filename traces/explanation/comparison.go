@@ -29,6 +29,7 @@ type Comparison struct {
 	Marks      map[int][]string // by step
 	FixStep    int              // the step with [MarkFix], or 0
 	Disallowed *Disallowed      // nil unless the runs have different modules
+	Divergence *Divergence      // nil unless the runs differ in a divergence of their logs, but not in their verdicts
 	Rest       *Continuation    // nil unless a script continues after the trace
 
 	Account  []string // paragraphs on the deciding steps, which begin with the cause
@@ -62,7 +63,11 @@ func Compare(c *traces.Comparison) *Comparison {
 	if failsOnlyAnother(c) {
 		answer, others = others[0]+" "+answer, nil
 	}
-	x.Answer, x.Qualifications = answer, slices.Concat(scriptFailure(c), divergence(c), others, blockedStep(c))
+	x.Answer, x.Qualifications, x.Divergence = answer, scriptFailure(c), divergence(c)
+	if x.Divergence != nil {
+		x.Qualifications = append(x.Qualifications, x.Divergence.Sentences...)
+	}
+	x.Qualifications = slices.Concat(x.Qualifications, others, blockedStep(c))
 	if _, err := c.File.Diagram(); err != nil {
 		x.Qualifications = append(x.Qualifications, diagramProblem(err))
 	}

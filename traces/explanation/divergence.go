@@ -13,9 +13,14 @@ import (
 	"mc/traces"
 )
 
-// divergence says which run ends with diverged logs, and what the other run does instead.
-// It returns nothing if the property of the trace already tells the runs apart.
-func divergence(c *traces.Comparison) []string {
+// Divergence describes a comparison in which only one run ends with diverged logs.
+type Divergence struct {
+	Run       int      // the run whose logs diverge
+	Sentences []string // on that run, and on what the other run does instead
+}
+
+// divergence returns nil unless only one run ends with diverged logs, and the property of the trace does not tell the runs apart.
+func divergence(c *traces.Comparison) *Divergence {
 	if c.Script != nil && c.Broken[1] { // The answer concerns the violation, after which the script continues.
 		c = c.Script
 	}
@@ -35,10 +40,10 @@ func divergence(c *traces.Comparison) []string {
 	} else {
 		out = append(out, fmt.Sprintf("Under %s, the run ends without a divergence.", Side(c, 1-diverged)))
 	}
-	if v := c.File.Violation; v != nil && len(v.Analysis().Losses) > 0 { // The answer and the cause describe that loss.
-		return out
+	if v := c.File.Violation; v == nil || len(v.Analysis().Losses) == 0 { // Otherwise the answer and the cause describe the loss.
+		out = append(out, sharedLoss(c, ends)...)
 	}
-	return append(out, sharedLoss(c, ends)...)
+	return &Divergence{Run: diverged, Sentences: out}
 }
 
 // eventsOf returns what one run of a comparison does in a step.

@@ -15,58 +15,57 @@ import (
 type Slide func(io.Writer) error
 
 // Deck returns a talk about a trace: its question, a key, the steps, the fix and the conclusion.
-// If o.Steps is set, it returns only the slides of those steps.
+// If o.Steps is set, it returns only the slides of those steps. [WriteViewer] writes a page that presents the slides.
 func Deck(f *traces.File, o Options) []Slide {
-	steps := stepSlides(f, o)
-	if o.Steps != nil {
-		return steps
-	}
 	t := newTalk(f, o)
-	return slices.Concat([]Slide{t.title().write, t.writeKey}, steps, t.fixSlides(), []Slide{t.conclusion().write})
+	if r := o.Steps; r != nil {
+		isOutside := func(s *scene) bool { return s.steps.Until < r.From || s.steps.From > r.Until }
+		return slidesOf(slices.DeleteFunc(t.stepScenes(nil), isOutside))
+	}
+	scenes := t.withStaleWatermark(t.stepScenes(o.Outline))
+	steps := len(scenes)
+	if lookup := t.lookupScene(); lookup != nil {
+		scenes = append(scenes, lookup)
+	}
+	slides := slidesOf(scenes)
+	opening := []Slide{t.cover().write, keySlide(t.keyLead(), picturesOf(scenes))}
+	return slices.Concat(opening, slides[:steps], t.fixSlides(), slides[steps:], []Slide{t.conclusion().write})
 }
 
-// stepSlides returns a slide for each row of the table of o.Comparison. Without a comparison, it returns
-// a slide for the initial state and for each step. Unless o.Steps is set, the steps of each command in o.Outline share a slide.
-func stepSlides(f *traces.File, o Options) (slides []Slide) {
-	add := func(d *drawing, row contrast.Row) {
-		if r := o.Steps; r == nil || row.To >= r.From && row.From <= r.Until {
-			slides = append(slides, func(w io.Writer) error { return newSlide(d, row).write(w) })
-		}
+// slidesOf draws scenes with one layout.
+func slidesOf(scenes []*scene) (slides []Slide) {
+	if len(scenes) == 0 {
+		return nil
 	}
-	if o.Steps != nil {
-		o.Outline = nil
-	}
-	c := o.Comparison.Rewritten(oneLine)
-	if c == nil {
-		f, _ = f.Diagram() // A trace whose diagram fails is drawn with its variables.
-		f = f.Rewritten(oneLine)
-		d := newDrawingOf(f, nil, false, false, folding{})
-		d.markSteps(f, nil)
-		var rows []contrast.Row
-		for step := range f.States() {
-			rows = append(rows, d.rowOf(step))
-		}
-		for _, row := range newFolding(f, nil, o.Outline).apply(rows) {
-			add(d, row)
-		}
-		return slides
-	}
-	x := explanation.Compare(c)
-	addRows := func(runs *traces.Comparison, rows []contrast.Row) {
-		recovered := runs.Recovered()
-		d := newDrawingOf(recovered.File, recovered, false, false, folding{})
-		d.markSteps(runs.File, runs)
-		d.recovers = true
-		for _, row := range newFolding(runs.File, runs, o.Outline).apply(rows) {
-			if row.IsCounted { // A title already has the numbers of the steps.
-				row.Event = explanation.OfTrace(runs.File).Summary(row.From, row.To)
-			}
-			add(d, row)
-		}
-	}
-	addRows(c, x.Table.Rows)
-	if x.Rest != nil {
-		addRows(x.Rest.Runs, x.Rest.Table.Rows)
+	shared := newStage(scenes)
+	for _, s := range scenes {
+		slides = append(slides, shared.slide(s))
 	}
 	return slides
+}
+
+// stepSlide returns the slide of one step on its own. Without a comparison, it also shows the state before the step.
+// The comparison c may continue the runs of o.Comparison.
+func stepSlide(f *traces.File, c *traces.Comparison, o Options, step int) Slide {
+	var runs *sequence
+	if c == nil {
+		runs = newSequence(f, "")
+	} else {
+		runs = newComparedSequence(explanation.Compare(o.Comparison), c)
+	}
+	s := runs.scene(runs.row(step))
+	if c == nil && step > 0 {
+		before := panel{heading: "Before", picture: since(runs.pictures[0][step-1], runs.pictures[0][step-1])}
+		s.panels[0].heading = "After"
+		s.panels = slices.Insert(s.panels, 0, before)
+	}
+	return slidesOf([]*scene{s})[0]
+}
+
+// scenes returns a scene for each row, after it has folded the steps of each command.
+func (q *sequence) scenes(rows []contrast.Row, g folding) (scenes []*scene) {
+	for _, row := range g.apply(rows) {
+		scenes = append(scenes, q.scene(row))
+	}
+	return scenes
 }

@@ -39,7 +39,7 @@ func (d *drawing) endingNote() string {
 // showsOutcome reports whether a column is the last of the added steps.
 func (d *drawing) showsOutcome(c column) bool {
 	isLastAdded := c.to > d.end && c.to == len(d.f.Steps)
-	return isLastAdded && !d.recovers && len(d.f.Analysis().Losses) > 0
+	return isLastAdded && len(d.f.Analysis().Losses) > 0
 }
 
 // outcome counts the copies of the first lost record.

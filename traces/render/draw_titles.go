@@ -164,8 +164,7 @@ func (d *drawing) clipped(text string) string {
 
 // markSteps takes the marked steps from the explanation of a trace, or of its comparison if that is not nil.
 func (d *drawing) markSteps(f *traces.File, c *traces.Comparison) {
-	t := explanation.OfTrace(f)
-	d.blame, d.cause, d.shown = t.Blame, t.Cause, relevantFields(f, c)
+	d.blame = explanation.OfTrace(f).Blame
 	if c != nil && d.table.Parting >= 0 {
 		x := explanation.Compare(c)
 		d.turn, d.isFix = x.Table.Turn, x.FixStep > 0

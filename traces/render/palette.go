@@ -2,6 +2,7 @@ package render
 
 import (
 	_ "embed"
+	"slices"
 	"strings"
 )
 
@@ -34,6 +35,20 @@ var palette = []color{
 	{"e5", "#f3b49b", "#8a4a30"},
 }
 
+// clusterPalette has the colors of the cluster picture, as picture.css of package stateview defines them.
+var clusterPalette = []color{
+	{"accent", "#2453d4", "#9ab6ff"},
+	{"gold", "#8a5a00", "#f3c560"},
+	{"edge", "#85817a", "#84878f"},
+	{"red", "#c0212a", "#d5323a"},
+	{"elr", "#6a3fc4", "#c3aaff"},
+	{"crown", "#d99a12", "#f3c560"},
+	{"tone0", "#1f5fae", "#8fbcf5"},
+	{"tone1", "#0b6e6a", "#6fd6cd"},
+	{"tone2", "#7a3fa8", "#d2a9f5"},
+	{"tone3", "#5c6410", "#c6d06a"},
+}
+
 // epochColors is how many epochs have a colour of their own; then they repeat.
 const epochColors = 6
 
@@ -50,7 +65,7 @@ func variables() string {
 // fixed is a style sheet with the palette's colours written out, for viewers
 // that know no custom properties.
 func fixed(css string, dark bool) string {
-	for _, c := range palette {
+	for _, c := range slices.Concat(palette, clusterPalette) {
 		value := c.light
 		if dark {
 			value = c.dark

@@ -1,367 +1,216 @@
 package render
 
-// This file draws one step as a 16:9 slide with two panels: the states before and
-// after the step, or the results of the step in both runs of a comparison.
+// This file draws a 16:9 slide with a title, one or two cluster pictures and their captions.
 
 import (
-	"cmp"
+	_ "embed"
 	"fmt"
 	"io"
 	"slices"
 	"strings"
 
-	"mc/internal/base/english"
-	"mc/internal/base/term"
-	"mc/model"
-	"mc/model/view"
 	"mc/model/view/stateview"
-	"mc/traces"
-	"mc/traces/explanation"
-	"mc/traces/explanation/contrast"
-	"mc/traces/explanation/storyboard"
-	"mc/traces/tell"
 )
 
-// The measures of a slide. Its canvas grows in steps of 16 by 9 units until the content fits.
+//go:embed page/slide.css
+var slideCSS string
+
+// slidePatterns fill a lost record and a replica that is down.
+const slidePatterns = `<defs>` +
+	`<pattern id="lost" width="12" height="12" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">` +
+	`<rect class="loss" width="12" height="12"/><rect width="6" height="12" opacity=".2"/></pattern>` +
+	`<pattern id="off" width="14" height="14" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">` +
+	`<rect class="plain" width="7" height="14"/></pattern></defs>`
+
+// The measures of a slide in pixels.
 const (
 	slideWidth, slideHeight = 1280, 720
-	leastSlideUnits         = 40
-	slideMargin             = 14
-	maxCaptionLines         = 8
+	slideMargin             = 16
+	slideBottom             = slideHeight - 4
+	cardTop                 = 70
+	cardPadding             = 8
+	captionGap              = 4
+	headingHeight           = 36  // of a card
+	singleCardWidth         = 830 // The caption of a single picture stands beside its card.
+	maxCaptionHeight        = 116 // that the captions below two cards can take from the pictures
 )
 
-// panel is one state on a slide.
+var (
+	titleFont   = font{26, true}
+	headingFont = font{19, true}
+	pillFont    = font{16, true}
+	captionFont = font{size: 21}
+)
+
+// writeSlide writes what a pen has drawn as a slide.
+func writeSlide(w io.Writer, title string, p *pen) error {
+	return writeSVG(w, oneLine(title), p, slideWidth, slideHeight, slideCSS, slidePatterns)
+}
+
+// scene is the content of a slide with pictures.
+type scene struct {
+	steps   stateview.Range
+	isAside bool     // the slide comments on a state, and shows no step
+	title   []string // a line, or a line for each run of a comparison
+	mark    pill
+	panels  []panel
+	caption []string // of all panels
+}
+
+// panel is one picture of a scene.
 type panel struct {
 	heading string
-	tag     tag
-	side    int // the run, in a comparison
-	was, is model.View
-	grid    stateview.Grid
-	arrows  []model.Arrow
-	outcome string // of the step in this run
-	caption string
+	verdict pill
+	picture *stateview.Picture
+	focus   string   // the name of a node to frame, or ""
+	note    string   // the outcome of the step in this panel
+	caption []string // follows the note
 }
 
-// slide has the content of one step.
-type slide struct {
-	drawing
-	title, caption string
-	panels         []panel
-	isBare         bool // the lanes have only their logs and their messages
-
-	// logWidth, if not 0, is the width of each log, beside which the text of its lane then stands.
-	logWidth int
-}
-
-// leastNotesWidth is the room that the text beside a log needs.
-const leastNotesWidth = 130
-
-// write draws the slide on the smallest canvas that has room for it.
-func (s *slide) write(w io.Writer) error {
-	logWidth, beside := s.width, s.beside
-	if !s.logs {
-		logWidth = 0 // Formulas wrap.
-	}
-	return writeSlide(w, s.title, func(p *pen, width, height int) bool {
-		s.width = (width - (len(s.panels)+1)*slideMargin) / len(s.panels)
-		s.logWidth, s.beside = 0, beside || s.width >= logWidth+markWidth
-		if s.width < logWidth {
-			return false
-		}
-		if s.draw(p, width) <= height {
-			return true
-		}
-		p.Reset()
-		s.logWidth, s.beside = logWidth, beside
-		return s.logs && s.width >= logWidth+leastNotesWidth && s.draw(p, width) <= height
-	})
-}
-
-// narrowed returns the slide with panels of another width.
-func (s *slide) narrowed(width int) *slide {
-	narrow := *s
-	narrow.width = width
-	return &narrow
-}
-
-// notesAt returns the offset of the text of a band from the left of its panel. Text beside a log uses the log's room for arrows.
-func (s *slide) notesAt(b band) int {
-	if s.logWidth == 0 || !b.log {
-		return 0
-	}
-	return s.logWidth - s.strip
-}
-
-// bandLines returns the text of a band in a panel.
-func (s *slide) bandLines(x panel, b band) []tag {
-	narrow := s.narrowed(s.width - s.notesAt(b))
-	if s.isBare {
-		return narrow.sentLines(x, b.name)
-	}
-	return slices.Concat(narrow.stateLines(x, b.name), narrow.sentLines(x, b.name))
-}
-
-// newSlide returns the slide of a row, which shows the state after the row's last step. Each step of d has its own column.
-func newSlide(d *drawing, row contrast.Row) *slide {
-	step := row.To
-	c := d.columns[step]
-	s := &slide{drawing: *d, title: slideTitle(row)}
-	own := panel{tag: d.tag(c), grid: d.grids[0][c]}
-	own.was, own.is = d.views(c)
-	if step > 0 {
-		own.arrows, own.caption = d.f.Steps[step-1].Arrows, d.f.Steps[step-1].Words
-	}
-	if step > 0 && step == d.cause.Step && d.cause.Text != "" {
-		own.caption = "Cause: " + d.cause.Text
-	}
+// number returns the numbers of the scene's steps, or "".
+func (s *scene) number() string {
 	switch {
-	case d.c != nil:
-		own.heading = "Under " + d.c.Label(0)
-		s.panels = []panel{own, s.otherPanel(c)}
-		s.describe(row)
-	case row.From < row.To:
-		own = panel{heading: "After", tag: d.tag(column{row.From, step}), was: d.f.Frame(row.From - 1).View, is: own.is}
-		own.grid = s.ledger(step).Grid(own.was, own.is)
-		s.panels = []panel{s.earlierPanel(row.From), own}
-	case step > 0:
-		own.heading, s.caption, own.caption = "After", own.caption, ""
-		s.panels = []panel{s.earlierPanel(step), own}
-	default:
-		s.panels = []panel{own}
+	case s.isAside || s.steps.Until == 0:
+		return ""
+	case s.steps.From < s.steps.Until:
+		return fmt.Sprint(s.steps.From, "–", s.steps.Until)
 	}
-	return s
+	return fmt.Sprint(s.steps.Until)
 }
 
-func slideTitle(row contrast.Row) string {
+// label returns the title for those who cannot see the slide.
+func (s *scene) label() string {
+	title := strings.Join(s.title, ". ")
 	switch {
-	case row.To == 0:
-		return "Initial state"
-	case row.Steps == contrast.FinalSteps:
-		return english.Capital(row.Event)
-	case row.From < row.To:
-		return fmt.Sprintf("Steps %d to %d: %s", row.From, row.To, row.Event)
+	case s.number() == "":
+		return title
+	case s.steps.From < s.steps.Until:
+		return fmt.Sprintf("Steps %d to %d: %s", s.steps.From, s.steps.Until, title)
 	}
-	return fmt.Sprintf("Step %d: %s", row.To, row.Event)
+	return fmt.Sprintf("Step %d: %s", s.steps.Until, title)
 }
 
-// describe gives both panels the outcomes of a row, and moves a caption that they share below them.
-func (s *slide) describe(row contrast.Row) {
-	isSummary := row.From < row.To || row.Steps == contrast.FinalSteps
-	for side := range s.panels {
-		x := &s.panels[side]
-		if row.Differs() {
-			x.outcome = row.Outcomes[side]
-		}
-		if isSummary { // The last step does not stand for the whole row.
-			x.caption, x.arrows, x.was = "", nil, x.is
-		}
+// texts returns the paragraphs of each panel, or a single list if no panel has its own.
+func (s *scene) texts() (texts [][]paragraph) {
+	shared := paragraphs(captionFont, "", s.caption...)
+	if !slices.ContainsFunc(s.panels, func(x panel) bool { return x.note != "" || x.caption != nil }) {
+		return [][]paragraph{shared}
 	}
-	if first, second := &s.panels[0], &s.panels[1]; first.caption == second.caption {
-		s.caption, first.caption, second.caption = first.caption, "", ""
-	}
-	if isSummary && !row.Differs() && row.Outcomes[0] != "" {
-		s.caption = "In both runs: " + row.Outcomes[0] + "."
-	}
-}
-
-// relevantFields returns the fields that the property, the cause or the fix mentions, and those in which the runs first differ.
-// The comparison may be nil.
-func relevantFields(f *traces.File, c *traces.Comparison) map[string]string {
-	text := f.Property.Doc + " " + f.Property.Witness + " " + explanation.OfTrace(f).Cause.Text + " " + strings.Join(tell.Closed(f), " ")
-	fields := storyboard.Fields(f, c)
-	for name := range fields {
-		subject, _, _ := strings.Cut(name, " of ")
-		isField := func(x traces.Change) bool { return x.Field == name }
-		differsFirst := c != nil && c.Parting >= 0 && slices.ContainsFunc(c.Pairs[c.Parting].Changes, isField)
-		if !differsFirst && !speaksOf(text, subject) {
-			delete(fields, name)
-		}
-	}
-	return fields
-}
-
-// isNoise reports whether the cluster picture would omit a field of a lane without a log.
-func (s *slide) isNoise(v model.View, lane, field string) bool {
-	painter := stateview.Painter{Show: s.shown, Brief: true}
-	for _, node := range painter.Next(v, nil).Nodes {
-		if node.Name == lane {
-			return !slices.ContainsFunc(node.Facts, func(f stateview.Fact) bool { return f.Name == field })
-		}
-	}
-	return false
-}
-
-// earlierPanel returns the state before a step, without the changes of the previous step.
-func (s *slide) earlierPanel(step int) panel {
-	view := s.f.Frame(step - 1).View
-	return panel{heading: "Before", was: view, is: view, grid: s.ledger(step-1).Grid(view, view)}
-}
-
-// ledger returns the records that are committed up to a step.
-func (s *slide) ledger(step int) *stateview.Ledger {
-	ledger := &stateview.Ledger{}
-	for i := 0; i <= step && s.logs; i++ {
-		ledger.Add(s.f.Frame(i).View)
-	}
-	return ledger
-}
-
-// otherPanel returns the result of a step in the second run.
-func (s *slide) otherPanel(c column) panel {
-	pair := &s.c.Pairs[c.to]
-	other := panel{heading: "Under " + s.c.Label(1), side: 1, grid: s.grids[1][c]}
-	other.was, other.is = s.otherViews(c)
-	other.tag = s.otherTag(c)
-	for i := range pair.Extra {
-		other.caption += "First, " + pair.Extra[i].Title + ". "
-	}
-	if pair.Other != nil {
-		other.arrows, other.caption = pair.Other.Arrows, other.caption+pair.Other.Words
-	}
-	return other
-}
-
-// draw draws the slide on a canvas of the given width, and returns the height that it needs.
-func (s *slide) draw(p *pen, width int) int {
-	y := 4
-	for _, line := range breakText(s.title, (width-2*slideMargin)/headingText.letter, 3) {
-		y += 24
-		p.text("h1", slideMargin, y, line)
-	}
-	y += 10
-	bands := s.slideBands()
-	height := bands[len(bands)-1].bottom() + 4
-	bottom := y + height
-	for i, x := range s.panels {
-		fmt.Fprintf(p, `<g transform="translate(%d %d)">`, slideMargin+i*(s.width+slideMargin), y)
-		p.rect("card", 0, 0, s.width, height, 8)
-		s.drawPanel(p, x, bands)
-		below := paragraph(p, "p nt", x.outcome, 0, height, s.width*7/8) // Bold letters are wider.
-		bottom = max(bottom, y+paragraph(p, "p", x.caption, 0, below, s.width))
-		p.WriteString("</g>\n")
-	}
-	if s.caption != "" && bottom > y+height { // The panels have their own captions.
-		bottom += 8
-	}
-	return paragraph(p, "p", s.caption, slideMargin, bottom, width-2*slideMargin) + slideMargin
-}
-
-// paragraph draws text below y, and returns its last baseline.
-func paragraph(p *pen, class, text string, x, y, width int) int {
-	const letterWidth = 6.7 // of the class p
-	for _, line := range breakText(text, int(float64(width)/letterWidth), maxCaptionLines) {
-		y += 16
-		p.text(class, x, y, line)
-	}
-	return y
-}
-
-// slideBands lays out the lanes that have any content, at the same height in all panels.
-func (s *slide) slideBands() (bands []band) {
-	y := 22
 	for _, x := range s.panels {
-		y = max(y, 8+textHeight*len(s.headingLines(x)))
+		texts = append(texts, slices.Concat(paragraphs(captionFont.bold(), "", x.note), paragraphs(captionFont, "", x.caption...), shared))
 	}
-	for _, name := range s.lanes {
-		b := band{name: name, y: y}
+	return texts
+}
+
+// stage has the positions that all scenes of a deck share. The scenes have the same number of panels.
+type stage struct {
+	layout                *pictureLayout
+	panels                int
+	cardWidth, cardHeight int
+}
+
+func newStage(scenes []*scene) *stage {
+	t := &stage{panels: len(scenes[0].panels), cardWidth: singleCardWidth}
+	captionHeight := 0
+	if t.panels > 1 {
+		t.cardWidth = (slideWidth - 3*slideMargin) / 2
+		captionHeight = t.captionHeight(scenes)
+	}
+	height := slideBottom - cardTop - headingHeight - cardPadding - captionGap - captionHeight
+	t.layout = layOutPictures(picturesOf(scenes), t.cardWidth-2*cardPadding, height)
+	t.cardHeight = headingHeight + t.layout.height*t.layout.percent/100 + cardPadding
+	return t
+}
+
+func picturesOf(scenes []*scene) (pictures []*stateview.Picture) {
+	for _, s := range scenes {
 		for _, x := range s.panels {
-			b.log, b.lines = b.log || x.grid[name] != nil, max(b.lines, s.linesIn(x.grid, name))
-		}
-		for _, x := range s.panels {
-			b.texts = max(b.texts, len(s.bandLines(x, b)))
-		}
-		if b.close(false); s.notesAt(b) > 0 {
-			b.height = max(b.top+b.lines*lineHeight, b.texts*textHeight) + 5
-		}
-		if b.log || b.texts > 0 || len(bands) == 0 {
-			bands, y = append(bands, b), b.bottom()+3
+			pictures = append(pictures, x.picture)
 		}
 	}
-	return bands
+	return pictures
 }
 
-// boldLetter is an upper bound on the average width of the letters in a heading or a tag.
-const boldLetter = 7.6
-
-// headingLines returns the heading of a panel, which leaves room for the whole tag.
-func (s *slide) headingLines(x panel) []string {
-	return whole(x.heading, int(float64(s.width-2*columnMargin)/boldLetter)-term.Width(x.tag.text)-1)
+// captionHeight returns the room that the longest caption below the cards needs at a small size.
+func (t *stage) captionHeight(scenes []*scene) (most int) {
+	const percent = 68
+	for _, s := range scenes {
+		texts := s.texts()
+		for i, text := range texts {
+			_, height := t.captionBox(i, len(texts)).set(text, percent)
+			most = max(most, height)
+		}
+	}
+	return min(most, maxCaptionHeight)
 }
 
-func (s *slide) drawPanel(p *pen, x panel, bands []band) {
-	for n, line := range s.headingLines(x) {
-		p.text("ti", columnMargin, 15+n*textHeight, line)
+func (t *stage) cardAt(panel int) int { return slideMargin + panel*(t.cardWidth+slideMargin) }
+
+// captionBox returns the box of caption i of a scene with a given number of captions.
+func (t *stage) captionBox(i, captions int) textBox {
+	if t.panels == 1 {
+		x := t.cardAt(1) + cardPadding
+		return textBox{x: x, y: cardTop, width: slideWidth - slideMargin - x, height: slideBottom - cardTop, spacing: 60}
 	}
-	p.text(x.tag.class+" en", s.width-columnMargin, 15, x.tag.text)
-	for _, b := range bands {
-		was, is := view.Lane(x.was, b.name), view.Lane(x.is, b.name)
-		p.rect("band", 3, b.y, s.width-6, b.height, 6)
-		if b.log {
-			s.narrowed(cmp.Or(s.logWidth, s.width)).replica(p, b, was, is, x.grid, -1)
-		} else {
-			p.text("ln", columnMargin, b.y+13, b.name)
-		}
-		top := b.textAt()
-		if s.notesAt(b) > 0 {
-			top = b.y + 13
-		}
-		for n, line := range s.bandLines(x, b) {
-			p.text(line.class, s.notesAt(b)+columnMargin, top+n*textHeight, line.text)
-		}
+	top := cardTop + t.cardHeight + captionGap
+	box := textBox{x: t.cardAt(i) + cardPadding, y: top, width: t.cardWidth - 2*cardPadding, height: slideBottom - top, spacing: 10}
+	if captions == 1 {
+		box.width += t.cardWidth + slideMargin
 	}
-	for n, a := range x.arrows {
-		from := slices.IndexFunc(bands, func(b band) bool { return b.name == a.From })
-		to := slices.IndexFunc(bands, func(b band) bool { return b.name == a.To })
-		if from >= 0 && to >= 0 {
-			s.arrow(p, "", s.arrowAt(n), bands[from].bottom()-10, bands[from], bands[to])
+	return box
+}
+
+// slide returns the slide of a scene.
+func (t *stage) slide(s *scene) Slide {
+	return func(w io.Writer) error {
+		p := &pen{}
+		drawTitle(p, s)
+		for i, x := range s.panels {
+			t.drawPanel(p, x, t.cardAt(i))
 		}
+		t.drawCaptions(p, s.texts())
+		return writeSlide(w, s.label(), p)
 	}
 }
 
-// stateLines returns the notes of a replica, or the fields of any other lane. A slide has no
-// earlier step, so it includes the unchanged values. They are faded.
-func (s *slide) stateLines(x panel, name string) (lines []tag) {
-	items := func(v model.View) (items []string) {
-		lane := view.Lane(v, name)
-		if lane.Log != nil {
-			items = s.notes.Replica(v, name)
-		}
-		for _, f := range lane.Fields {
-			if f.Kind == model.TLAValue && lane.Log == nil {
-				items = append(items, term.Clip(f.Name+" = "+f.Value, maxFormula))
-			} else if lane.Log == nil && f.Value != "" && !s.isNoise(v, name, f.Name) {
-				items = append(items, term.Clip(fieldText(f.Name, f.Value), maxFormula))
-			}
-		}
-		for _, t := range s.durabilityLines(x.side, lane) {
-			items = append(items, t.text)
-		}
-		return items
+// drawCaptions draws the captions of a scene at one size.
+func (t *stage) drawCaptions(p *pen, texts [][]paragraph) {
+	percent := 100
+	for i, text := range texts {
+		percent = min(percent, t.captionBox(i, len(texts)).largestPercent(text))
 	}
-	var changed, unchanged []string
-	before := items(x.was)
-	for _, item := range items(x.is) {
-		if slices.Contains(before, item) {
-			unchanged = append(unchanged, item)
-		} else {
-			changed = append(changed, item)
-		}
+	for i, text := range texts {
+		t.captionBox(i, len(texts)).draw(p, text, percent)
 	}
-	for _, line := range s.packed(changed) {
-		lines = append(lines, s.tags("nt", line)...)
-	}
-	for _, line := range s.packed(unchanged) {
-		lines = append(lines, s.tags("dm", line)...)
-	}
-	return lines
 }
 
-// sentLines returns the messages that a lane sends.
-func (s *slide) sentLines(x panel, name string) (lines []tag) {
-	for _, a := range x.arrows {
-		if a.From == name {
-			lines = append(lines, s.tags("ms", "to "+a.To+": "+a.Text)...)
-		}
+func drawTitle(p *pen, s *scene) {
+	const middle, gap = cardTop / 2, 12
+	left, right := slideMargin, slideWidth-slideMargin
+	if number := s.number(); number != "" {
+		const height = 44
+		numberFont := font{20, true}
+		width := max(numberFont.width(number)+height/2, height)
+		p.rect(numberPill, left, middle-height/2, width, height, height/2)
+		p.write(numberFont, "middle "+numberPill, left+width/2, middle+7, number)
+		left += width + gap
 	}
-	return lines
+	right -= s.mark.draw(p, pillFont, right, middle) + gap
+	box := textBox{x: left, y: 3, width: right - left, height: cardTop - 6, isCentered: true}
+	box.fill(p, paragraphs(titleFont, "", s.title...))
+	p.WriteString("\n")
+}
+
+func (t *stage) drawPanel(p *pen, x panel, left int) {
+	class := "card"
+	if x.verdict.kind == lossPill {
+		class += " bad"
+	}
+	p.WriteString("<g>")
+	p.rect(class, left, cardTop, t.cardWidth, t.cardHeight, 12)
+	verdictWidth := x.verdict.draw(p, pillFont, left+t.cardWidth-cardPadding, cardTop+headingHeight/2)
+	heading := textBox{x: left + cardPadding + 2, y: cardTop + 2, width: t.cardWidth - 3*cardPadding - verdictWidth, height: headingHeight - 4, isCentered: true}
+	heading.fill(p, paragraphs(headingFont, "", x.heading))
+	t.layout.draw(p, x.picture, x.focus, left+cardPadding, cardTop+headingHeight)
+	p.WriteString("</g>\n")
 }

@@ -31,7 +31,7 @@ func renderSVG(w io.Writer, f *traces.File, o Options) error {
 			return fmt.Errorf("cannot draw steps %d to %d; the trace has steps 0 to %d", r.From, r.Until, len(played.Steps))
 		}
 		if r.From == r.Until {
-			return newSlide(d, d.rowOf(r.From)).write(w)
+			return stepSlide(f, c, o, r.From)(w)
 		}
 		d.columns, sentences = d.columns[r.From:r.Until+1], nil
 	}
@@ -60,8 +60,7 @@ func renderSVG(w io.Writer, f *traces.File, o Options) error {
 		y += textHeight
 		p.text("dm", 12, y, line)
 	}
-	size := [2]int{max(pictureWidth, d.width+16), y + textHeight}
-	return writeSVG(w, tell.Heading(f), p, size, size)
+	return writeSVG(w, tell.Heading(f), p, max(pictureWidth, d.width+16), y+textHeight, pictureCSS+pictureExtra, hatch)
 }
 
 func pictureHead(p *pen, f *traces.File, sentences []string) int {
@@ -117,12 +116,8 @@ func (d *drawing) comparisonLegend() string {
 const pictureExtra = `.mc .h1{font-size:19px;font-weight:650}.mc .p{font-size:12px}` +
 	`.mc .bg{fill:var(--bg)}.mc .card{fill:var(--card);stroke:var(--line)}`
 
-// writeSVG writes an image of a given size in pixels. The pen has drawn on a canvas, which is scaled to that size.
-func writeSVG(w io.Writer, label string, p *pen, size, canvas [2]int) error {
-	css := pictureCSS + pictureExtra
-	if size == [2]int{slideWidth, slideHeight} {
-		css += slideCSS
-	}
+// writeSVG writes what a pen has drawn as an image, with the style sheet and the definitions that the drawing uses.
+func writeSVG(w io.Writer, label string, p *pen, width, height int, css, definitions string) error {
 	_, err := fmt.Fprintf(w, `<svg xmlns="http://www.w3.org/2000/svg" class="mc" `+
 		`width="%d" height="%d" viewBox="0 0 %d %d" role="img" aria-label="%s">
 <style>
@@ -134,7 +129,7 @@ func writeSVG(w io.Writer, label string, p *pen, size, canvas [2]int) error {
 %s
 <rect class="bg" width="100%%" height="100%%"/>
 %s</svg>
-`, size[0], size[1], canvas[0], canvas[1], escapeXML(label), fixed(css, false), fixed(css, true), hatch, p.String())
+`, width, height, width, height, escapeXML(label), fixed(css, false), fixed(css, true), definitions, p.String())
 	return err
 }
 

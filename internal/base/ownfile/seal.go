@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"mc/internal/base/lazyregexp"
@@ -29,18 +30,28 @@ func Seal(head string, c Comment, tail string) string {
 	return head + fmt.Sprintf(string(c), "mc checksum "+checksum(head+tail)) + "\n" + tail
 }
 
-// SealSlide seals an SVG image together with the name of its file, so that a copy counts as the user's.
+// SealSlide seals a slide or the viewer of a deck together with the name of its file, so that a copy counts as the user's.
 func SealSlide(svg, file string) string { return Seal(svg+nameComment(file)+"\n", HTML, "") }
 
 func nameComment(file string) string { return fmt.Sprintf(string(HTML), filepath.Base(file)) }
 
-// IsEditOf reports whether file has been edited since it had the given sealed content.
+// IsEditOf reports whether file has been edited since it had the given sealed content,
+// or since an earlier release drew a slide with the same title.
 func IsEditOf(file string, content []byte) bool {
 	_, want := unseal(content)
 	return Kind{limit: maxSealed, matches: func(edited []byte) bool {
 		text, sum := unseal(edited)
-		return sum == want && sum != checksum(text)
+		isSameSlide := sum == want || sum != "" && isEarlierDrawingOf(text, string(content))
+		return isSameSlide && sum != checksum(text)
 	}}.Matches(file)
+}
+
+var slideTitle = lazyregexp.New(`aria-label="[^"]*"`)
+
+// isEarlierDrawingOf reports whether an image has the title of a slide, and the pattern that only the slides of earlier releases define.
+func isEarlierDrawingOf(image, slide string) bool {
+	hasSameTitle := slices.Equal(slideTitle.FindAllString(image, 1), slideTitle.FindAllString(slide, 1))
+	return hasSameTitle && strings.Contains(image, `id="mc-hatch"`)
 }
 
 func checksum(text string) string {

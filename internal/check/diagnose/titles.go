@@ -4,9 +4,11 @@ package diagnose
 
 import (
 	"cmp"
+	"slices"
 
 	"mc/internal/check/modes"
 	"mc/internal/check/registry"
+	"mc/model"
 	"mc/traces"
 )
 
@@ -21,9 +23,20 @@ func AddTitles(c *traces.Comparison, r Rules, own *registry.Entry) {
 	if base == "" {
 		c.Titles[0], base = "the recorded model", "the model"
 	}
-	if f.Closed != nil && f.Closed.Ref != "" && f.Closed.Rules == r.String() {
+	isNamedFix := f.Closed != nil && f.Closed.Ref != "" && f.Closed.Rules == r.String()
+	if isNamedFix && !hasPartOf(own, f, f.Closed.Ref) {
 		c.Titles[1] = base + " with " + f.Closed.Ref
 	}
+}
+
+// hasPartOf reports whether the model of a trace already has a protection of a proposal, which then does not tell the sides apart.
+func hasPartOf(own *registry.Entry, f *traces.File, proposal string) bool {
+	constants, _ := own.Constants(f.Constants) // The replay has accepted these constants.
+	values := modes.Values(own, f.Constants)
+	return slices.ContainsFunc(constants, func(c model.Constant) bool {
+		isProtective := !c.NotThere && c.Prevents.By != "" && values[c.Name] == c.Prevents.By
+		return isProtective && slices.Contains(references(c.Ref), proposal)
+	})
 }
 
 // baseName returns the mode or the release of a trace, or "" if its check changed anything but the sizes and the faults.

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"mc/model"
+	"mc/traces"
 )
 
 // truncation describes step i if it removes a committed record from a replica for good.
@@ -51,6 +52,21 @@ func (t *trace) whyHWIsLow(i int, name string, x record) string {
 		return fmt.Sprintf("%s's HW was %d until step %d.", name, t.states[fell-1].replicas[name].hw, fell)
 	case t.ledger.Find(x.offset, x.Cell).Step < i:
 		return fmt.Sprintf("No fetch response has told %s of the commit yet.", name)
+	}
+	return ""
+}
+
+// TruncatesToHW returns the follower that removes records in a step of f because it truncates to its high watermark, or "".
+func TruncatesToHW(f *traces.File, step int) string {
+	if step < 1 || step > len(f.Steps) {
+		return ""
+	}
+	t := read(f)
+	for _, lane := range f.Frame(step).View.Lanes {
+		before, after := t.around(step, lane.Name)
+		if !after.down && after.leo() < before.leo() && t.truncatesToHW(step, before, after) {
+			return lane.Name
+		}
 	}
 	return ""
 }

@@ -23,6 +23,11 @@ const (
 	ended    = "(the trace has ended)"
 )
 
+// IsPlaceholder reports whether the outcome of a row only says that the step has no outcome of its own in a run.
+func IsPlaceholder(outcome string) bool {
+	return slices.Contains([]string{Skipped, happens, noChange, ended}, outcome)
+}
+
 // move is what one run does in a step. Its run is in the state after the step.
 type move struct {
 	*run

@@ -1,0 +1,296 @@
+package render
+
+// This file describes the steps of a trace or a comparison as scenes.
+
+import (
+	"slices"
+	"strings"
+
+	"mc/internal/base/english"
+	"mc/model"
+	"mc/model/view"
+	"mc/model/view/stateview"
+	"mc/traces"
+	"mc/traces/explanation"
+	"mc/traces/explanation/contrast"
+	"mc/traces/explanation/storyboard"
+)
+
+// sequence has the states of one run, or of both runs of a comparison.
+type sequence struct {
+	trace      *explanation.Trace      // of the first run
+	comparison *explanation.Comparison // nil for a single run
+	runs       *traces.Comparison      // the compared runs, which may continue after the trace
+
+	painter  stateview.Painter
+	headings []string               // by run
+	pictures [][]*stateview.Picture // by run and step
+}
+
+func newSequence(f *traces.File, heading string) *sequence {
+	q := &sequence{trace: explanation.OfTrace(f), headings: []string{heading}}
+	q.painter = stateview.Painter{Show: relevantFields(q.trace, nil), Brief: true}
+	q.add(storyboard.Of(f, q.painter))
+	return q
+}
+
+// newComparedSequence returns the sequence of runs, which begin with those that x explains.
+func newComparedSequence(x *explanation.Comparison, runs *traces.Comparison) *sequence {
+	q := &sequence{trace: x.Trace, comparison: x, runs: runs, headings: []string{runs.Label(0), runs.Label(1)}}
+	q.painter = stateview.Painter{Show: relevantFields(x.Trace, x.Runs), Brief: true}
+	q.add(storyboard.Of(runs.File, q.painter))
+	q.add(storyboard.OfOther(runs, q.painter))
+	return q
+}
+
+// add adds the pictures of a run. Each variable of a small TLA+ specification gets its own row.
+func (q *sequence) add(pictures []*stateview.Picture) {
+	const maxRows = 12
+	q.pictures = append(q.pictures, pictures)
+	lanes := q.trace.File.Start.View.Lanes
+	if len(lanes) != 1 || len(lanes[0].Fields) == 0 {
+		return
+	}
+	if fields := lanes[0].Fields; fields[0].Kind != model.TLAValue || len(fields) > maxRows {
+		return
+	}
+	for _, picture := range pictures {
+		var rows []stateview.Node
+		for _, node := range picture.Nodes {
+			for _, fact := range node.Facts {
+				name := fact.Name
+				fact.Name = ""
+				rows = append(rows, stateview.Node{Name: name, Facts: []stateview.Fact{fact}})
+			}
+		}
+		picture.Nodes = rows
+	}
+}
+
+// relevantFields returns the fields that the property, the cause or the fix mentions, and those in which the runs first differ.
+// The comparison may be nil.
+func relevantFields(t *explanation.Trace, c *traces.Comparison) map[string]string {
+	f := t.File
+	text := f.Property.Doc + " " + f.Property.Witness + " " + strings.Join(t.Conclusion(), " ")
+	fields := storyboard.Fields(f, c)
+	for name := range fields {
+		subject, _, _ := strings.Cut(name, " of ")
+		isField := func(x traces.Change) bool { return x.Field == name }
+		differsFirst := c != nil && c.Parting >= 0 && slices.ContainsFunc(c.Pairs[c.Parting].Changes, isField)
+		if !differsFirst && !speaksOf(text, subject) {
+			delete(fields, name)
+		}
+	}
+	return fields
+}
+
+// end returns the last step of the trace itself.
+func (q *sequence) end() int { return len(q.trace.File.Steps) }
+
+// row returns the row of a single step.
+func (q *sequence) row(step int) contrast.Row {
+	if q.comparison != nil && 0 < step && step <= q.end() {
+		return q.comparison.Table.Steps[step].Row
+	}
+	return contrast.Row{From: step, To: step}
+}
+
+// scene describes a row, with the state after its last step.
+func (q *sequence) scene(row contrast.Row) *scene {
+	s := q.stateScene(row.To)
+	s.steps.From, s.isAside = row.From, row.Steps == contrast.FinalSteps
+	switch {
+	case s.isAside:
+		q.describeEnd(s, row)
+	case row.From < row.To:
+		q.describeRange(s, row)
+	default:
+		q.describeStep(s, row)
+	}
+	return s
+}
+
+// stateScene returns a scene with the pictures and the verdicts of a state, but without text.
+func (q *sequence) stateScene(step int) *scene {
+	s := &scene{steps: stateview.Range{From: step, Until: step}}
+	for run, pictures := range q.pictures {
+		s.panels = append(s.panels, panel{heading: q.headings[run], picture: pictures[step], verdict: q.verdict(run, step)})
+	}
+	return s
+}
+
+// showChangesSince makes the pictures of a scene mark what has changed since an earlier step.
+func (q *sequence) showChangesSince(s *scene, step int) {
+	for run := range s.panels {
+		s.panels[run].picture = since(q.pictures[run][step], s.panels[run].picture)
+	}
+}
+
+// since returns a picture without messages, in which the nodes and the facts are marked if an earlier picture differs.
+func since(earlier, picture *stateview.Picture) *stateview.Picture {
+	out := *picture
+	out.Messages, out.Nodes = nil, slices.Clone(picture.Nodes)
+	for i := range out.Nodes {
+		node := &out.Nodes[i]
+		node.Changed, node.Facts = false, slices.Clone(node.Facts)
+		values := map[string]string{}
+		for _, fact := range nodeOf(earlier, node.Name).Facts {
+			values[fact.Name] = fact.Value
+		}
+		for j := range node.Facts {
+			fact := &node.Facts[j]
+			fact.Was, fact.Changed = "", values[fact.Name] != fact.Value
+			if fact.Changed {
+				fact.Was = values[fact.Name]
+			}
+		}
+	}
+	return &out
+}
+
+// nodeOf returns the node with a name, or an empty node.
+func nodeOf(picture *stateview.Picture, name string) stateview.Node {
+	if i := slices.IndexFunc(picture.Nodes, func(n stateview.Node) bool { return n.Name == name }); i >= 0 {
+		return picture.Nodes[i]
+	}
+	return stateview.Node{}
+}
+
+// contrasted returns a title with a line for the outcome in each run.
+func (q *sequence) contrasted(outcomes [2]string) []string {
+	return []string{"Under " + q.headings[0] + ", " + outcomes[0], "Under " + q.headings[1] + ", " + outcomes[1]}
+}
+
+// describeEnd describes the row that says where the lost record is in the final state.
+func (q *sequence) describeEnd(s *scene, row contrast.Row) {
+	q.showChangesSince(s, row.To)
+	s.title = []string{"In the end, " + row.Outcomes[0] + " in both runs"}
+	if row.Differs() {
+		s.title = q.contrasted(row.Outcomes)
+	}
+	s.caption = []string{"These are the final logs."}
+}
+
+// describeRange describes several steps.
+func (q *sequence) describeRange(s *scene, row contrast.Row) {
+	q.showChangesSince(s, row.From-1)
+	s.title = []string{row.Event}
+	if row.IsCounted { // The slide already has the numbers of the steps.
+		s.title = []string{q.trace.Summary(row.From, row.To)}
+	}
+	if row.Differs() {
+		s.title = q.contrasted([2]string{s.title[0], row.Outcomes[1]})
+		if row.Outcomes[1] == contrast.Skipped {
+			s.title[1] = "Under " + q.headings[1] + ", these steps are not enabled"
+		}
+		return
+	}
+	if row.Outcomes[0] != "" {
+		s.caption = []string{"In both runs, " + row.Outcomes[0] + "."}
+	}
+	if sentence := laggingFollowers(s.panels[0].picture); sentence == laggingFollowers(s.panels[len(s.panels)-1].picture) {
+		s.caption = []string{strings.Join(append(s.caption, sentence), " ")}
+	}
+}
+
+// maxTitleChanges is the length up to which the title of a TLA+ step lists the values that the step assigns.
+const maxTitleChanges = 60
+
+// describeStep describes a single step, or the initial state.
+func (q *sequence) describeStep(s *scene, row contrast.Row) {
+	step := row.To
+	if step == 0 {
+		s.title, s.caption, s.mark = []string{english.Capital(q.trace.Steps[0].Title)}, q.trace.Remarks, q.mark(0)
+		return
+	}
+	titles, captions := [2]string{}, [2][]string{}
+	for run := range s.panels {
+		titles[run], captions[run] = q.account(run, step)
+	}
+	s.title, s.mark = titles[:1], q.mark(step)
+	if q.comparison == nil {
+		s.caption = captions[0]
+		if changes := strings.Join(assignments(&q.trace.File.Steps[step-1]), ", "); changes != "" && len(changes) <= maxTitleChanges {
+			s.title = []string{titles[0] + ": " + changes}
+		}
+		return
+	}
+	if slices.Equal(captions[0], captions[1]) {
+		s.caption = captions[0]
+	} else {
+		s.panels[0].caption, s.panels[1].caption = captions[0], captions[1]
+	}
+	switch {
+	case row.Steps == contrast.LaterSteps:
+		s.title = q.contrasted(row.Outcomes)[1:]
+		s.panels[0].note, s.panels[1].note = "The trace has ended.", view.Sentence(titles[1])
+	case step > q.end():
+		s.title = q.contrasted(titles)
+	case row.Differs():
+		q.describeDifference(s, row, titles)
+	}
+}
+
+// describeDifference puts the outcomes of a step into the title, and the title of the step in each run below its picture.
+func (q *sequence) describeDifference(s *scene, row contrast.Row, titles [2]string) {
+	outcomes := row.Outcomes
+	for run := range s.panels {
+		switch {
+		case contrast.IsPlaceholder(outcomes[run]) || outcomes[run] == titles[run]:
+			outcomes[run] = titles[run]
+		case !view.HasLogs(q.trace.File.Start.View): // The outcome has only the values that differ.
+			outcomes[run], s.panels[run].note = titles[run], outcomes[run]
+		case run == 0 && q.trace.File.Source != nil: // As in the other run, the note is the name of the action.
+			s.panels[run].note = view.Sentence(q.trace.File.Title(row.To))
+		default:
+			s.panels[run].note = view.Sentence(titles[run])
+		}
+	}
+	s.title = q.contrasted(outcomes)
+	if outcomes[0] == outcomes[1] {
+		s.title = []string{outcomes[0] + " has different results"}
+	}
+}
+
+// account returns the title and the caption of a step in one run.
+func (q *sequence) account(run, step int) (title string, caption []string) {
+	if run == 1 {
+		return q.otherAccount(&q.runs.Pairs[step])
+	}
+	if step > q.end() {
+		return q.runs.File.Title(step), eventCaption(&q.runs.File.Steps[step-1])
+	}
+	title, caption = q.trace.Steps[step].Title, eventCaption(&q.trace.File.Steps[step-1])
+	if cause := q.trace.Cause; step == cause.Step && cause.Text != "" {
+		caption = []string{"Cause: " + cause.Text}
+	}
+	return title, caption
+}
+
+func (q *sequence) otherAccount(pair *traces.Pair) (title string, caption []string) {
+	for i := range pair.Extra {
+		caption = append(caption, "First, "+view.Sentence(pair.Extra[i].Title))
+	}
+	if pair.Other == nil {
+		return "this step is not enabled", append(caption, view.Sentence(pair.Reason))
+	}
+	return pair.Other.Title, append(caption, eventCaption(pair.Other)...)
+}
+
+// eventCaption returns the model's description of a step, or else the values that the step assigns.
+func eventCaption(e *traces.Event) []string {
+	if e.Words != "" {
+		return []string{e.Words}
+	}
+	return assignments(e)
+}
+
+// assignments returns a formula for each value of a TLA+ variable that a step changes.
+func assignments(e *traces.Event) (formulas []string) {
+	for _, c := range e.Changes {
+		if c.What == traces.ValueChanged {
+			formulas = append(formulas, fieldLine(c))
+		}
+	}
+	return formulas
+}

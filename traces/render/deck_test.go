@@ -1,0 +1,80 @@
+package render
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"mc/internal/test/testtier"
+	"mc/model/view/stateview"
+	"mc/traces"
+)
+
+func writtenDeck(t *testing.T, f *traces.File, o Options) (slides []string) {
+	t.Helper()
+	for _, slide := range Deck(f, o) {
+		var svg strings.Builder
+		if err := slide(&svg); err != nil {
+			t.Fatal(err)
+		}
+		slides = append(slides, svg.String())
+	}
+	return slides
+}
+
+// placement matches the position and the scale of a picture, and the position and the size of a row.
+var placement = regexp.MustCompile(`translate\([^)]*\) scale\([^)]*\)|data-lane="[^>]*>|x="0" y="0" width="\d+" height="\d+" rx="11"`)
+
+func TestNoRowMovesBetweenSlides(t *testing.T) {
+	testtier.Long(t)
+	for name, example := range map[string]func(testing.TB) (*traces.File, *traces.Comparison){"five brokers": fiveBrokers, "a long log": manyRecords} {
+		f, c := example(t)
+		for _, o := range []Options{{}, {Comparison: c}} {
+			var placements [][]string
+			for _, slide := range writtenDeck(t, f, o) {
+				if found := placement.FindAllString(slide, -1); found != nil {
+					placements = append(placements, found)
+				}
+			}
+			if len(placements) < 2 || len(slices.CompactFunc(slices.Clone(placements), slices.Equal)) != 1 {
+				t.Errorf("%s: the slides have the rows %q", name, placements)
+			}
+		}
+	}
+}
+
+func TestSlidesKeepTextAsText(t *testing.T) {
+	testtier.Long(t)
+	for _, payload := range hostile {
+		for i, slide := range writtenDeck(t, laced(t, payload), Options{Background: Background{Subject: payload, Guarantee: payload}}) {
+			if err := contained("svg", slide); err != nil || strings.Contains(slide, "<script") {
+				t.Errorf("slide %d with %q has markup, or the error %v", i+1, payload, err)
+			}
+		}
+	}
+}
+
+func TestSlidesHaveTheColorsOfThePage(t *testing.T) {
+	style, err := stateview.Files.ReadFile("picture.css")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range clusterPalette {
+		if !strings.Contains(string(style), "light-dark("+c.light+", "+c.dark+")") {
+			t.Errorf("the page's picture lacks the color %v", c)
+		}
+	}
+}
+
+func TestWrappedTextFitsAndKeepsItsLetters(t *testing.T) {
+	const width = 90
+	for _, text := range []string{"b3 truncates to its stale high watermark", "OffsetsForLeaderEpoch", strings.Repeat("記録", 9)} {
+		lines := labelFont.wrap(text, width)
+		isTooWide := func(line string) bool { return labelFont.width(line) > width }
+		letters := strings.ReplaceAll(strings.Join(lines, ""), " ", "")
+		if slices.ContainsFunc(lines, isTooWide) || letters != strings.ReplaceAll(text, " ", "") {
+			t.Errorf("%q becomes %q", text, lines)
+		}
+	}
+}

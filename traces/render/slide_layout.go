@@ -1,0 +1,199 @@
+package render
+
+// This file gives all pictures of a deck one layout, so that no row moves between slides.
+
+import (
+	"slices"
+
+	"mc/model"
+	"mc/model/view/stateview"
+)
+
+// The measures of a picture, before it is scaled.
+const (
+	rowGap         = 4
+	rowPadding     = 8
+	discSize       = 46
+	replicaHeight  = 85  // of a replica's row without facts below its log
+	maxNameWidth   = 170 // of the name of a node
+	maxRoleWidth   = 140 // of a replica's role and tags
+	leastFactWidth = 160
+	drawingLine    = 20 // the height of a line of the model's own picture
+)
+
+var nameFont = font{16, true}
+
+// row is the place of one node in every picture.
+type row struct {
+	name      string
+	y, height int
+}
+
+// pictureLayout has the positions that all pictures of a deck share.
+type pictureLayout struct {
+	percent       int // the scale
+	width, height int
+	rowWidth      int // The messages have the rest of the width.
+	rows          []row
+
+	discWidth, roleWidth int // of a replica
+	nameWidth            int // of a node without a log
+	log                  logLayout
+	hasFactsBesideLog    bool
+}
+
+// layOutPictures returns the largest layout with which each picture fits an area of the slide.
+func layOutPictures(pictures []*stateview.Picture, width, height int) *pictureLayout {
+	const largestPercent = 200
+	l := newPictureLayout(pictures)
+	for l.percent = largestPercent; ; l.percent -= 1 + l.percent/100 {
+		l.width = width * 100 / l.percent
+		if l.arrange(pictures, height*100/l.percent) || l.percent == 1 {
+			return l
+		}
+	}
+}
+
+// newPictureLayout returns the part of a layout that does not depend on the scale.
+func newPictureLayout(pictures []*stateview.Picture) *pictureLayout {
+	l := &pictureLayout{discWidth: discSize, log: newLogLayout(pictures)}
+	var replicas, others []row
+	isKnown := map[string]bool{}
+	for _, picture := range pictures {
+		for _, node := range picture.Nodes {
+			if node.Log != nil && !isKnown[node.Name] {
+				replicas, isKnown[node.Name] = append(replicas, row{name: node.Name}), true
+			}
+			if node.Log != nil {
+				l.measureReplica(node)
+			}
+		}
+	}
+	for _, picture := range pictures {
+		for _, node := range picture.Nodes {
+			if !isKnown[node.Name] {
+				others, isKnown[node.Name] = append(others, row{name: node.Name}), true
+				l.nameWidth = max(l.nameWidth, min(nameFont.width(node.Name), maxNameWidth))
+			}
+		}
+	}
+	// As on the page, messages from clients come from above, and those from the controller come from below.
+	l.rows = slices.Insert(others, min(1, len(others)), replicas...)
+	return l
+}
+
+// measureReplica widens the columns of the name and the role for a replica.
+func (l *pictureLayout) measureReplica(node stateview.Node) {
+	l.discWidth = max(l.discWidth, min(nameFont.width(node.Name), maxNameWidth)+2*rowPadding)
+	for _, chips := range [][]chip{roleChips(node), tagChips(node)} {
+		placed, _ := flow(chips, maxRoleWidth)
+		for _, c := range placed {
+			l.roleWidth = max(l.roleWidth, c.x+c.width())
+		}
+	}
+}
+
+func (l *pictureLayout) roleAt() int { return rowPadding + l.discWidth + chipGap }
+
+// logAt leaves room for the label of a log end offset of 0.
+func (l *pictureLayout) logAt() int { return l.roleAt() + max(l.roleWidth, 40) + 2*rowPadding }
+
+// arrange places the rows for the current width, and reports whether every picture fits a height.
+func (l *pictureLayout) arrange(pictures []*stateview.Picture, maxHeight int) bool {
+	l.rowWidth = l.width
+	if slices.ContainsFunc(pictures, func(p *stateview.Picture) bool { return len(p.Messages) > 0 }) {
+		l.rowWidth -= min(max(l.width/5, 126), 200)
+	}
+	besideLog := l.rowWidth - l.logAt() - l.log.width()
+	l.hasFactsBesideLog = besideLog >= leastFactWidth
+	isTooNarrow := l.log.columns > 0 && besideLog < 0 || l.rowWidth < l.nameWidth+leastFactWidth
+	if isTooNarrow {
+		return false
+	}
+
+	heights, top, messages := map[string]int{}, 0, 0
+	for _, picture := range pictures {
+		if drawingWidth(picture) > l.rowWidth {
+			return false
+		}
+		top, messages = max(top, drawingHeight(picture)), max(messages, l.messagesHeight(picture.Messages))
+		for _, node := range picture.Nodes {
+			heights[node.Name] = max(heights[node.Name], l.nodeHeight(node))
+			if heights[node.Name] > maxHeight {
+				return false
+			}
+		}
+	}
+	for i := range l.rows {
+		r := &l.rows[i]
+		r.y, r.height = top, heights[r.name]
+		top += r.height + rowGap
+	}
+	l.height = max(top-rowGap, messages)
+	return l.height <= maxHeight
+}
+
+// factsAt returns the top left corner of a node's facts in its row.
+func (l *pictureLayout) factsAt(node stateview.Node) (x, y int) {
+	switch {
+	case node.Log == nil:
+		return l.nameWidth + 3*rowPadding, 4
+	case l.hasFactsBesideLog:
+		return l.logAt() + l.log.width(), 4
+	}
+	return rowPadding, l.roleBottom(node) - 2
+}
+
+// roleTop is the distance of a replica's role from the top of its row.
+const roleTop = 24
+
+// roleBottom returns the height of a replica's row without its facts.
+func (l *pictureLayout) roleBottom(node stateview.Node) int {
+	_, roleLines := flow(roleChips(node), l.roleWidth)
+	_, tagLines := flow(tagChips(node), l.roleWidth)
+	return max(replicaHeight, roleTop+(roleLines+tagLines)*chipHeight+4)
+}
+
+// nodeChips returns the chips that start at factsAt.
+func nodeChips(node stateview.Node) []chip {
+	if node.Log != nil {
+		return factChips(node)
+	}
+	return slices.Concat(roleChips(node), tagChips(node), factChips(node))
+}
+
+func (l *pictureLayout) nodeHeight(node stateview.Node) int {
+	x, y := l.factsAt(node)
+	_, lines := flow(nodeChips(node), l.rowWidth-x-chipGap)
+	if node.Log == nil {
+		return 2*y + max(lines, 1)*chipHeight
+	}
+	return max(l.roleBottom(node), y+lines*chipHeight+3)
+}
+
+// messageLines wraps the label of a message.
+func (l *pictureLayout) messageLines(m model.Arrow) []string {
+	return labelFont.bold().wrap(m.Text, l.messageWidth()-2*chipPadding)
+}
+
+func (l *pictureLayout) messageWidth() int { return l.width - l.rowWidth - 14 }
+
+// messageHeight includes the gap below the label.
+func (l *pictureLayout) messageHeight(m model.Arrow) int {
+	return len(l.messageLines(m))*labelFont.lineHeight() + 12
+}
+
+func (l *pictureLayout) messagesHeight(messages []model.Arrow) (height int) {
+	for _, m := range messages {
+		height += l.messageHeight(m)
+	}
+	return height
+}
+
+// row returns the row of a node, or nil if the pictures have no such node.
+func (l *pictureLayout) row(name string) *row {
+	if i := slices.IndexFunc(l.rows, func(r row) bool { return r.name == name }); i >= 0 {
+		return &l.rows[i]
+	}
+	return nil
+}
