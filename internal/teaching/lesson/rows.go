@@ -30,7 +30,7 @@ type cell struct {
 const punctuation = ` ,;:|<>[]"'`
 
 // markup matches the tags that the text editor of a learning platform puts around a link.
-var markup = lazyregexp.New(`(?i)</?(a|p|br|div|span|ul|ol|li)(\s[^<>]*)?/?>`)
+var markup = lazyregexp.New(`(?i)</?(a|b|i|u|p|br|em|strong|div|span|ul|ol|li)(\s[^<>]*)?/?>`)
 
 func parseCell(field string) (c cell) {
 	const gap = "\x00"

@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"path/filepath"
 	"strings"
 
 	"mc/internal/base/bounded"
@@ -57,6 +58,8 @@ func (b *Book) Submissions(args []string, notify func(string)) (all []Submission
 		switch {
 		case err != nil:
 			all = append(all, Submission{Source: arg, Err: specfile.Unreadable(arg, err)})
+		case !anyLink.MatchString(text) && strings.EqualFold(filepath.Ext(arg), ".csv"):
+			all = append(all, Submission{Source: arg, Err: fmt.Errorf("%s: the list has no links; export the addresses of the links as text", arg)})
 		case !isList:
 			spec, err := specfile.Parse(arg, data)
 			all = append(all, Submission{arg, spec, err})
