@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"mc/internal/base/english"
-	"mc/model"
 	"mc/model/view"
 	"mc/model/view/stateview"
 	"mc/traces"
@@ -43,28 +42,31 @@ func newComparedSequence(x *explanation.Comparison, runs *traces.Comparison) *se
 	return q
 }
 
-// add adds the pictures of a run. Each variable of a small TLA+ specification gets its own row.
+// add adds the pictures of a run. If the model has only a few variables and no participants, each variable gets its own row.
 func (q *sequence) add(pictures []*stateview.Picture) {
-	const maxRows = 12
 	q.pictures = append(q.pictures, pictures)
-	lanes := q.trace.File.Start.View.Lanes
-	if len(lanes) != 1 || len(lanes[0].Fields) == 0 {
-		return
-	}
-	if fields := lanes[0].Fields; fields[0].Kind != model.TLAValue || len(fields) > maxRows {
+	if slices.ContainsFunc(pictures, func(p *stateview.Picture) bool { return !hasFewVariables(p) }) {
 		return
 	}
 	for _, picture := range pictures {
 		var rows []stateview.Node
-		for _, node := range picture.Nodes {
-			for _, fact := range node.Facts {
-				name := fact.Name
-				fact.Name = ""
-				rows = append(rows, stateview.Node{Name: name, Facts: []stateview.Fact{fact}})
-			}
+		for _, fact := range picture.Nodes[0].Facts {
+			name := fact.Name
+			fact.Name = ""
+			rows = append(rows, stateview.Node{Name: name, Facts: []stateview.Fact{fact}})
 		}
 		picture.Nodes = rows
 	}
+}
+
+func hasFewVariables(picture *stateview.Picture) bool {
+	const maxRows = 12
+	if len(picture.Nodes) != 1 || len(picture.Messages) > 0 {
+		return false
+	}
+	node := picture.Nodes[0]
+	hasOnlyFacts := node.Log == nil && node.Role == "" && !node.Off
+	return hasOnlyFacts && len(node.Facts) > 0 && len(node.Facts) <= maxRows
 }
 
 // relevantFields returns the fields that the property, the cause or the fix mentions, and those in which the runs first differ.
@@ -277,12 +279,15 @@ func (q *sequence) otherAccount(pair *traces.Pair) (title string, caption []stri
 	return pair.Other.Title, append(caption, eventCaption(pair.Other)...)
 }
 
-// eventCaption returns the model's description of a step, or else the values that the step assigns.
+// eventCaption returns the model's description of a step, or else the values that the step changes.
 func eventCaption(e *traces.Event) []string {
 	if e.Words != "" {
 		return []string{e.Words}
 	}
-	return assignments(e)
+	if formulas := assignments(e); formulas != nil {
+		return formulas
+	}
+	return []string{describeChanges(e.Changes)}
 }
 
 // assignments returns a formula for each value of a TLA+ variable that a step changes.

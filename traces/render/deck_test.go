@@ -77,4 +77,7 @@ func TestWrappedTextFitsAndKeepsItsLetters(t *testing.T) {
 			t.Errorf("%q becomes %q", text, lines)
 		}
 	}
+	if got, want := labelFont.wrap("AlterPartition", width), []string{"Alter", "Partition"}; !slices.Equal(got, want) {
+		t.Errorf("got the lines %q, want %q", got, want)
+	}
 }

@@ -15,9 +15,10 @@ const (
 	rowPadding     = 8
 	discSize       = 46
 	replicaHeight  = 85  // of a replica's row without facts below its log
+	roleTop        = 24  // of a role beside the log
 	maxNameWidth   = 170 // of the name of a node
 	maxRoleWidth   = 140 // of a replica's role and tags
-	leastFactWidth = 160
+	leastFactWidth = 152
 	drawingLine    = 20 // the height of a line of the model's own picture
 )
 
@@ -40,6 +41,7 @@ type pictureLayout struct {
 	nameWidth            int // of a node without a log
 	log                  logLayout
 	hasFactsBesideLog    bool
+	hasRoleAboveLog      bool // The logs are too wide for a column of roles.
 }
 
 // layOutPictures returns the largest layout with which each picture fits an area of the slide.
@@ -95,8 +97,36 @@ func (l *pictureLayout) measureReplica(node stateview.Node) {
 
 func (l *pictureLayout) roleAt() int { return rowPadding + l.discWidth + chipGap }
 
-// logAt leaves room for the label of a log end offset of 0.
-func (l *pictureLayout) logAt() int { return l.roleAt() + max(l.roleWidth, 40) + 2*rowPadding }
+// logAt leaves room for the label of a high watermark of 0.
+func (l *pictureLayout) logAt() int {
+	const labelWidth = 36
+	if l.hasRoleAboveLog {
+		return l.roleAt() + labelWidth + 2*rowPadding
+	}
+	return l.roleAt() + max(l.roleWidth, labelWidth) + 2*rowPadding
+}
+
+// roleLines returns the chips of a replica's role and tags, with the top and the width of their column.
+// Each list of chips starts a new line.
+func (l *pictureLayout) roleLines(node stateview.Node) (lists [][]chip, top, width int) {
+	if l.hasRoleAboveLog {
+		return [][]chip{slices.Concat(roleChips(node), tagChips(node))}, 3, l.rowWidth - l.roleAt() - chipGap
+	}
+	return [][]chip{roleChips(node), tagChips(node)}, roleTop, l.roleWidth
+}
+
+// replicaRow returns the top of a replica's log, and the height of its row without the facts.
+func (l *pictureLayout) replicaRow(node stateview.Node) (logTop, height int) {
+	lists, bottom, width := l.roleLines(node)
+	for _, chips := range lists {
+		_, lines := flow(chips, width)
+		bottom += lines * chipHeight
+	}
+	if l.hasRoleAboveLog {
+		logTop = max(bottom, chipHeight+3)
+	}
+	return logTop, max(logTop+replicaHeight, bottom+4)
+}
 
 // arrange places the rows for the current width, and reports whether every picture fits a height.
 func (l *pictureLayout) arrange(pictures []*stateview.Picture, maxHeight int) bool {
@@ -104,8 +134,13 @@ func (l *pictureLayout) arrange(pictures []*stateview.Picture, maxHeight int) bo
 	if slices.ContainsFunc(pictures, func(p *stateview.Picture) bool { return len(p.Messages) > 0 }) {
 		l.rowWidth -= min(max(l.width/5, 126), 200)
 	}
+	l.hasRoleAboveLog = false
 	besideLog := l.rowWidth - l.logAt() - l.log.width()
 	l.hasFactsBesideLog = besideLog >= leastFactWidth
+	if besideLog < 0 && l.percent <= 100 {
+		l.hasRoleAboveLog = true
+		besideLog = l.rowWidth - l.logAt() - l.log.width()
+	}
 	isTooNarrow := l.log.columns > 0 && besideLog < 0 || l.rowWidth < l.nameWidth+leastFactWidth
 	if isTooNarrow {
 		return false
@@ -141,17 +176,8 @@ func (l *pictureLayout) factsAt(node stateview.Node) (x, y int) {
 	case l.hasFactsBesideLog:
 		return l.logAt() + l.log.width(), 4
 	}
-	return rowPadding, l.roleBottom(node) - 2
-}
-
-// roleTop is the distance of a replica's role from the top of its row.
-const roleTop = 24
-
-// roleBottom returns the height of a replica's row without its facts.
-func (l *pictureLayout) roleBottom(node stateview.Node) int {
-	_, roleLines := flow(roleChips(node), l.roleWidth)
-	_, tagLines := flow(tagChips(node), l.roleWidth)
-	return max(replicaHeight, roleTop+(roleLines+tagLines)*chipHeight+4)
+	_, height := l.replicaRow(node)
+	return rowPadding, height - 2
 }
 
 // nodeChips returns the chips that start at factsAt.
@@ -168,7 +194,8 @@ func (l *pictureLayout) nodeHeight(node stateview.Node) int {
 	if node.Log == nil {
 		return 2*y + max(lines, 1)*chipHeight
 	}
-	return max(l.roleBottom(node), y+lines*chipHeight+3)
+	_, height := l.replicaRow(node)
+	return max(height, y+lines*chipHeight+3)
 }
 
 // messageLines wraps the label of a message.

@@ -17,8 +17,10 @@ const (
 	unflushedWidth          = 86
 	recordGap               = 8
 	maxWideColumns          = 3
-	maxRecordText           = 120
+	maxRecordText           = 160
 )
+
+var largeRecordFont, smallRecordFont = font{22, true}, font{16, true}
 
 // beyondHW replaces the state of a committed record that the replica's own high watermark does not cover.
 const beyondHW = "beyond HW"
@@ -30,12 +32,15 @@ const recordTones = 4
 type logLayout struct {
 	columns, recordWidth int
 	hasUnflushed         bool
+	hasLongNames         bool
 }
 
 func newLogLayout(pictures []*stateview.Picture) (l logLayout) {
 	logs := logsOf(pictures)
 	for _, log := range logs {
 		l.columns = max(l.columns, len(log.Records), 1)
+		isLong := func(r stateview.Record) bool { return largeRecordFont.width(r.Text) > wideRecord*2/3 }
+		l.hasLongNames = l.hasLongNames || slices.ContainsFunc(log.Records, isLong)
 	}
 	l.recordWidth = narrowRecord
 	if l.isWide() {
@@ -67,10 +72,10 @@ func logsOf(pictures []*stateview.Picture) (logs []*stateview.Log) {
 func (l logLayout) isWide() bool { return l.columns <= maxWideColumns }
 
 func (l logLayout) nameFont() font {
-	if l.isWide() {
-		return font{22, true}
+	if l.isWide() && !l.hasLongNames {
+		return largeRecordFont
 	}
-	return font{16, true}
+	return smallRecordFont
 }
 
 // width includes the label of the log end offset.

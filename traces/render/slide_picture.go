@@ -55,13 +55,18 @@ func (l *pictureLayout) drawNode(p *pen, node stateview.Node) {
 		return
 	}
 	drawDisc(p, node, rowPadding, roleTop-2, l.discWidth)
-	roleHeight := drawChips(p, roleChips(node), l.roleAt(), roleTop, l.roleWidth)
-	drawChips(p, tagChips(node), l.roleAt(), roleTop+roleHeight, l.roleWidth)
+	lists, top, width := l.roleLines(node)
+	for _, chips := range lists {
+		top += drawChips(p, chips, l.roleAt(), top, width)
+	}
 	right := l.rowWidth
 	if l.hasFactsBesideLog {
 		right = x
 	}
+	logTop, _ := l.replicaRow(node)
+	fmt.Fprintf(p, `<g class="log" transform="translate(0 %d)">`, logTop)
 	l.log.draw(p, node.Log, l.logAt(), right)
+	p.WriteString("</g>")
 }
 
 // drawDisc draws the name of a replica, with a crown if the controller has elected it.

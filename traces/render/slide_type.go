@@ -67,6 +67,18 @@ func (f font) split(text string, width int) (head, rest string) {
 	return text, ""
 }
 
+// splitWord is like split, but prefers to divide a name such as AlterPartition or OUT_OF_RANGE between its parts.
+func (f font) splitWord(word string, width int) (head, rest string) {
+	head, rest = f.split(word, width)
+	for i := len(head); rest != "" && i > len(head)/3; i-- {
+		startsCapital := 'a' <= word[i-1] && word[i-1] <= 'z' && 'A' <= word[i] && word[i] <= 'Z'
+		if startsCapital || word[i-1] == '_' || word[i-1] == '-' {
+			return word[:i], word[i:]
+		}
+	}
+	return head, rest
+}
+
 // clip shortens text to a width, and marks the omission.
 func (f font) clip(text string, width int) string {
 	if f.width(text) <= width {
@@ -85,7 +97,7 @@ func (f font) wrap(text string, width int) (lines []string) {
 		}
 		for word != "" {
 			var head string
-			head, word = f.split(word, width)
+			head, word = f.splitWord(word, width)
 			lines = append(lines, head)
 		}
 	}

@@ -146,9 +146,12 @@ func stepLabel(f *traces.File, i int) string {
 }
 
 // changesLabel is what step i changed.
-func changesLabel(f *traces.File, i int) string {
+func changesLabel(f *traces.File, i int) string { return describeChanges(f.Steps[i-1].Changes) }
+
+// describeChanges returns a sentence for each change.
+func describeChanges(changes []traces.Change) string {
 	var all []string
-	for _, c := range f.Steps[i-1].Changes {
+	for _, c := range changes {
 		if c.What == traces.ValueChanged {
 			all = append(all, c.Formula()+".")
 			continue

@@ -65,14 +65,14 @@ func (t *talk) stepScenes(commands []resultpage.ScriptStep) []*scene {
 // subject names the model of the trace inside a sentence.
 func (t *talk) subject() string {
 	if t.comparison != nil {
-		return cmp.Or(t.Subject, t.comparison.Runs.Label(0))
+		return cmp.Or(t.Subject, explanation.Side(t.comparison.Runs, 0))
 	}
 	return cmp.Or(t.Subject, t.f.Spec.Name, t.f.Model)
 }
 
 // other names the compared model, with the proposals that it implements.
 func (t *talk) other() string {
-	name, ref := t.comparison.Runs.Label(1), t.Design
+	name, ref := explanation.Side(t.comparison.Runs, 1), t.Design
 	if hasTitle := t.comparison.Change != ""; t.Fix != nil && !hasTitle { // A title has the proposal if that tells the runs apart.
 		ref = cmp.Or(ref, t.Fix.Ref)
 	}
@@ -160,7 +160,7 @@ func (t *talk) cover() *textSlide {
 	if x := t.comparison; x == nil {
 		s.add(leadText, t.fixLine())
 	} else {
-		s.add(leadText, "Compared: "+x.Runs.Label(0)+" and "+t.other())
+		s.add(leadText, "Compared: "+explanation.Side(x.Runs, 0)+" and "+t.other())
 		s.add(plainText, x.Change)
 		steps = len(cmp.Or(x.Runs.Script, x.Runs).File.Steps)
 	}

@@ -20,7 +20,7 @@ const measureSlide = `(source, leastPixels) => {
 		return { e, left, right, top: top + height / 6, bottom: bottom - height / 6 };
 	});
 	texts.forEach((a, i) => {
-		const bounds = a.e.closest("g:has(> rect)")?.querySelector(":scope > rect").getBoundingClientRect() ?? frame;
+		const bounds = a.e.closest("g:not(.log):has(> rect)")?.querySelector(":scope > rect").getBoundingClientRect() ?? frame;
 		const isOutside = (box) => a.left < box.left - 1 || a.right > box.right + 1 || a.top < box.top - 1 || a.bottom > box.bottom + 1;
 		if (isOutside(bounds) || isOutside(frame)) flaws.push("outside: " + a.e.textContent);
 		if (a.e.textContent.endsWith(" …")) flaws.push("cut off: " + a.e.textContent);
@@ -102,6 +102,9 @@ func TestDecksOfScripts(t *testing.T) {
 		"divergence-after-power-failure-broken --as epoch",
 		"lesson-last-known-leader --set keep_last_known_elr=on --set recovery=balanced",
 		"kafka-7414-progress-broken",
+		"diverging-epoch-repairs-log --as kip-966",
+		"hw-is-smallest-isr-leo --as epoch",
+		"two-phase-messages",
 	} {
 		p.wantReadableDeck(dir, 12, strings.Fields(args)...)
 	}
