@@ -101,3 +101,20 @@ func TestDeckKeepsAnEditedSlide(t *testing.T) {
 		}
 	}
 }
+
+// Release 8a65e3532 drew every slide differently, so only the title identifies the slide that a user edited.
+func TestDeckKeepsAnEditOfAnEarlierDrawing(t *testing.T) {
+	for title, isKept := range map[string]bool{"Step 1: b1 crashes": true, "Step 1: b2 crashes": false} {
+		dir := t.TempDir()
+		file := filepath.Join(dir, "slide-001.svg")
+		earlier := ownfile.SealSlide(`<svg aria-label="Step 1: b1 crashes"><pattern id="mc-hatch"/>text</svg>`+"\n", file)
+		edited := strings.Replace(earlier, "text", "mine", 1)
+		if err := os.WriteFile(file, []byte(edited), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		err := writeTextDeck(dir, `<g aria-label="`+title+`"/>`)
+		if now, _ := os.ReadFile(file); (err == nil) != isKept || string(now) != edited {
+			t.Errorf("%s: got the error %v, and the slide %q", title, err, now)
+		}
+	}
+}

@@ -195,9 +195,6 @@ func (q *sequence) describeRange(s *scene, row contrast.Row) {
 	}
 }
 
-// maxTitleChanges is the length up to which the title of a TLA+ step lists the values that the step assigns.
-const maxTitleChanges = 60
-
 // describeStep describes a single step, or the initial state.
 func (q *sequence) describeStep(s *scene, row contrast.Row) {
 	step := row.To
@@ -210,15 +207,8 @@ func (q *sequence) describeStep(s *scene, row contrast.Row) {
 		titles[run], captions[run] = q.account(run, step)
 	}
 	s.title, s.mark = titles[:1], q.mark(step)
-	if q.comparison == nil {
-		s.caption = captions[0]
-		if changes := strings.Join(assignments(&q.trace.File.Steps[step-1]), ", "); changes != "" && len(changes) <= maxTitleChanges {
-			s.title = []string{titles[0] + ": " + changes}
-		}
-		return
-	}
-	if slices.Equal(captions[0], captions[1]) {
-		s.caption = captions[0]
+	if q.comparison == nil || slices.Equal(captions[0], captions[1]) {
+		s.title, s.caption = []string{q.withAssignments(titles[0], step)}, captions[0]
 	} else {
 		s.panels[0].caption, s.panels[1].caption = captions[0], captions[1]
 	}
@@ -231,6 +221,19 @@ func (q *sequence) describeStep(s *scene, row contrast.Row) {
 	case row.Differs():
 		q.describeDifference(s, row, titles)
 	}
+}
+
+// withAssignments adds the values that a TLA+ step assigns to its title, if they are short.
+func (q *sequence) withAssignments(title string, step int) string {
+	const maxLength = 60
+	if step > q.end() {
+		return title
+	}
+	formulas := strings.Join(assignments(&q.trace.File.Steps[step-1]), ", ")
+	if formulas == "" || len(formulas) > maxLength {
+		return title
+	}
+	return title + ": " + formulas
 }
 
 // describeDifference puts the outcomes of a step into the title, and the title of the step in each run below its picture.
@@ -297,5 +300,6 @@ func assignments(e *traces.Event) (formulas []string) {
 			formulas = append(formulas, fieldLine(c))
 		}
 	}
+	slices.Sort(formulas) // The runs of a comparison can order their variables differently.
 	return formulas
 }
