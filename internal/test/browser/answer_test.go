@@ -238,7 +238,6 @@ func TestPredictionsHideTheirAnswers(t *testing.T) {
 		wantHidden := func(when string) {
 			p.fill("step", "99")
 			p.press(kb.ArrowRight)
-			p.press(kb.PageDown)
 			controls := p.visible(`[data-action="step"]:enabled, [data-action="node"], [data-action="hint"], [data-page] a`)
 			if p.playerStep() != shown || p.lastStep() != shown || len(controls) > 0 {
 				t.Errorf("%s %s: the player ends at step %d, want %d; controls: %q", c.lesson, when, p.lastStep(), shown, controls)

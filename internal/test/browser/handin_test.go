@@ -57,9 +57,10 @@ func TestHandInIsTheAnswerOnScreen(t *testing.T) {
 			}
 		}
 		p.typeNumber(field, kb.Backspace)
-		if got := p.grade(); got != "Not graded" {
+		if got := p.grade(); got != "Incorrect" {
 			t.Errorf("an empty field is %s", got)
 		}
+		p.wantText("[data-grade]", "min_insync_replicas needs a whole number from 1 to 5")
 
 		p.to(h, "lesson", lastReplicaLink())
 		p.move(lastReplicaSteps...)

@@ -11,7 +11,8 @@ import (
 
 func TestSolutionIsKeptUntilForgotten(t *testing.T) {
 	h := explore(t)
-	p := laptop(t, h, "lesson", predictionLink(rightPrediction))
+	p := laptop(t, h, "lesson", predictionLink(noPrediction))
+	p.fillBlanks("3", "2", "3", "2")
 	p.wantCorrect()
 	p.reload()
 	p.wantText("[data-grade]", "Correct")
@@ -36,6 +37,31 @@ func TestSolutionIsKeptUntilForgotten(t *testing.T) {
 	p.quiet(h)
 }
 
+func TestLinkIsNotStoredAsASolution(t *testing.T) {
+	h := explore(t)
+	p := laptop(t, h, "lesson", lastReplicaLink(lastReplicaSteps...))
+	for _, browse := range []func(){func() {}, p.reloadLesson, func() { p.previous(); p.next() }} {
+		browse()
+		p.wantCoach("reached")
+		p.idle()
+		p.wantCorrect()
+		if notices := p.visible("[data-solved]"); len(notices) > 0 {
+			t.Fatalf("the page says %q", notices)
+		}
+	}
+	p.click(`[data-action="adopt-answer"]`, "Keep it as my solution")
+	p.wantText("[data-solved]", "You have solved this exercise")
+
+	p.paste(lastReplicaLink("Fence b3", "Fence b2", "LossyCrash b1", "Restart b1", "Learn b1"))
+	p.wantCoach("reached")
+	p.idle()
+	p.click(`[data-action="show-solution"]`, "")
+	if got := p.link()["do"]; !slices.Equal(got, lastReplicaSteps) {
+		t.Errorf("another link has replaced the solution with %q", got)
+	}
+	p.quiet(h)
+}
+
 func TestSolutionOfAnEarlierReleaseIsKept(t *testing.T) {
 	h := explore(t)
 	p := laptop(t, h, "lesson", predictionLink(rightPrediction))
@@ -46,6 +72,7 @@ func TestSolutionOfAnEarlierReleaseIsKept(t *testing.T) {
 		return true;
 	}`, p.answerFile(), "#lesson?blank=3&blank=2&blank=3&blank=2")
 	p.paste(url.Values{"lesson": {"kip-101"}, "page": {"999"}})
+	p.reload() // An upgrade loads the page again.
 	p.wantText("[data-page]", ": solved")
 }
 

@@ -40,7 +40,7 @@ const usableControls = `(kind) => [...document.querySelectorAll('[data-action="'
 type snapshot struct {
 	Address, State string
 	Search         string // the outcome of a search, and the number of steps that remain
-	Solved         string // the lesson whose first exercise the page calls correct
+	Solved         string // the lesson whose first exercise the page calls solved
 }
 
 // snapshot waits until the page is idle. The page may be playing, so one call reads everything.
@@ -53,13 +53,12 @@ func (p *tab) snapshot() snapshot {
 		const parts = '[data-page] > h2, [data-lane], [data-alert], [data-action="take"], [data-error], [data-blank], [data-field="step"]';
 		const text = (e) => (e.matches("input") ? e.value : e.textContent);
 		const sought = document.querySelector(".search:not([hidden]) [data-sought]");
-		const isCorrect = all("[data-grade=Correct], [data-exercise-status] [data-coach=reached]").length > 0
-			&& all("[data-page] > h2")[0].textContent.startsWith("Exercise 1");
+		const isSolved = all("[data-solved]").length > 0 && all("[data-page] > h2")[0].textContent.startsWith("Exercise 1");
 		return {
 			Address: location.href,
 			State: all(parts).filter((e) => e.checkVisibility()).map(text).join("\n"),
 			Search: sought ? sought.dataset.sought + " " + all("[data-way-step]:not(.taken)").length : "",
-			Solved: isCorrect ? new URLSearchParams(location.hash.split("?")[1]).get("lesson") : "",
+			Solved: isSolved ? new URLSearchParams(location.hash.split("?")[1]).get("lesson") : "",
 		};
 	}`)
 }
@@ -171,6 +170,8 @@ func TestRandomActions(t *testing.T) {
 			if w.snapshot(); i == 0 {
 				value[bool](w.tab, `() => document.querySelector('[data-action="grade"]').click() ?? true`)
 			}
+			w.snapshot()
+			value[bool](w.tab, `() => document.querySelector('[data-action="adopt-answer"]')?.click() ?? true`)
 			w.verify()
 			for range *walkActions {
 				w.act()

@@ -20,8 +20,10 @@ func predictionLink(digits string) url.Values {
 // A predictor works on the prediction. Its fields are the reference, which knows nothing of drafts.
 type predictor struct {
 	*tab
-	kept       string // the answer to which the lesson must return
-	isAccepted bool   // rightPrediction has been graded
+	kept       string       // the answer to which the lesson must return
+	isAccepted bool         // rightPrediction has been graded as the student's own
+	isLinked   bool         // rightPrediction last came from a link
+	resetAt    map[int]bool // the entries of the history that Reset has left
 
 	isOnExercise bool
 	back, ahead  int    // the entries of the history before and after the current one
@@ -42,6 +44,7 @@ func (p *predictor) move(move string) {
 		p.browse(1)
 	case verb == "link" && p.link().Encode() != predictionLink(digits).Encode():
 		p.paste(predictionLink(digits))
+		p.isLinked = p.isLinked || digits == rightPrediction && p.kept != digits
 		p.kept = cmp.Or(digits, p.kept)
 		p.arrive(true)
 	case verb == "turn" && p.isOnExercise:
@@ -56,16 +59,17 @@ func (p *predictor) move(move string) {
 		return
 	case verb == "type":
 		p.fillBlanks(strings.Split(digits, "")...)
-		p.kept = digits
+		p.kept, p.isLinked = digits, p.isLinked && digits != rightPrediction
 	case verb == "reset":
 		if p.shown() != noPrediction {
+			p.resetAt[p.back] = true
 			p.arrive(true)
 		}
 		p.click(`[data-action="reset-answer"]`, "")
 		p.kept = noPrediction
 	case verb == "grade":
 		p.kept = p.shown()
-		p.isAccepted = p.grade() == "Correct" || p.isAccepted
+		p.isAccepted = p.grade() == "Correct" && !p.isLinked || p.isAccepted
 	default:
 		return
 	}
@@ -76,13 +80,18 @@ func (p *predictor) move(move string) {
 // arrive notes a new entry of the history.
 func (p *predictor) arrive(isOnExercise bool) {
 	p.isOnExercise, p.back, p.ahead = isOnExercise, p.back+1, 0
+	delete(p.resetAt, p.back)
 }
 
-// browse presses Back or Forward. An older entry does not replace the kept answer.
+// browse presses Back or Forward. An older entry replaces the kept answer only to undo a Reset.
 func (p *predictor) browse(direction int) {
 	p.travel(direction)
 	p.back, p.ahead = p.back+direction, p.ahead-direction
 	p.isOnExercise = p.link().Get("page") == predictionPage
+	if p.resetAt[p.back] && p.kept == noPrediction {
+		p.kept = p.shown()
+	}
+	delete(p.resetAt, p.back)
 }
 
 func (p *predictor) compare(showsKept bool) {
@@ -103,7 +112,7 @@ func (p *predictor) compare(showsKept bool) {
 func (p *predictor) isSummary() bool { return len(p.visible("[data-complete]")) > 0 }
 
 func newPredictor(t *testing.T, h *host) *predictor {
-	return &predictor{tab: laptop(t, h, "lesson", predictionLink(noPrediction)), isOnExercise: true}
+	return &predictor{tab: laptop(t, h, "lesson", predictionLink(noPrediction)), isOnExercise: true, resetAt: map[int]bool{}}
 }
 
 func TestHistoryReturnsToAnAnswer(t *testing.T) {
@@ -113,6 +122,8 @@ func TestHistoryReturnsToAnAnswer(t *testing.T) {
 		"type 3232,grade,turn,link,type 1111,back,back,turn,turn":      "1111",
 		"type 3232,grade,turn,turn,type 1111,back,back":                rightPrediction,
 		"type 1111,turn,turn,reset,back":                               "1111",
+		"type 1111,reset,back,turn,turn":                               "1111",
+		"type 1111,reset,type 2222,back,turn,turn":                     "2222",
 		"type 1111,turn,turn,type 2222,back,back,turn,turn":            "2222",
 		"type 1111,turn,link 2222,back,back,reload,turn,turn":          "2222",
 		"type 1111,turn,link 2222,back,back,grade,turn,reload,turn":    "1111",

@@ -1,7 +1,7 @@
 // The answer to an exercise: clicked steps, numbers, constants or a typed file.
 // The address holds the draft on screen. The file progress.js stores answers.
 import { addressOf, stateOf } from './address.js';
-import { answerIn, isBlank, keepDraft, keepSolution, lastAnswerTo, sameAnswer, solutionTo, storedSolution, takeEarlierGrade } from './progress.js';
+import { answerIn, isBlank, isLinked, keepDraft, keepSolution, lastAnswerTo, markLinked, sameAnswer, solutionTo, storedSolution, takeEarlierGrade } from './progress.js';
 
 // currentAnswer returns the answer on screen.
 export function currentAnswer() {
@@ -15,23 +15,31 @@ function writeAddress(app, changes, method = 'replaceState') {
   app.redrawBar();
 }
 
-// visitExercise makes the answer in a new link the lesson's draft. Neither a plain link nor
-// an older entry of the history, which a student may only pass, replaces the draft.
+// visitExercise makes the answer in a new link the lesson's draft. Neither a plain link nor an older entry
+// of the history, which a student may only pass, replaces the draft, unless Back undoes replaceAnswer.
 export function visitExercise(app, exercise) {
-  if (!history.state?.isVisited && !isBlank(currentAnswer())) keepDraft(exercise, currentAnswer());
+  const [answer, draft] = [currentAnswer(), lastAnswerTo(exercise)];
+  const { isVisited, replacement } = history.state || {};
+  const isNewLink = !isVisited && !isBlank(answer) && !sameAnswer(answer, draft);
+  const undoesReplacement = Boolean(replacement) && sameAnswer(replacement, draft);
+  if (isNewLink) markLinked(exercise, answer, true);
+  if (isNewLink || undoesReplacement) keepDraft(exercise, answer);
   writeAddress(app, {});
 }
 
-// writeAnswer replaces the whole answer on screen.
+// writeAnswer replaces the whole answer on screen with the student's input.
 export function writeAnswer(app, exercise, answer) {
+  markLinked(exercise, answer, false);
   keepDraft(exercise, answer);
   writeAddress(app, answerIn(answer));
 }
 
 // replaceAnswer shows another answer in a new entry of the history, so that Back restores the draft.
 export function replaceAnswer(app, exercise, answer) {
+  const isSame = sameAnswer(answer, currentAnswer());
+  if (!isSame) history.replaceState({ isVisited: true, replacement: answerIn(answer) }, '');
   keepDraft(exercise, answer);
-  writeAddress(app, { ...answerIn(answer), step: undefined }, sameAnswer(answer, currentAnswer()) ? 'replaceState' : 'pushState');
+  writeAddress(app, { ...answerIn(answer), step: undefined }, isSame ? 'replaceState' : 'pushState');
 }
 
 // writeStep stores the step on screen in the address. An undefined step stands for the exercise's usual one.
@@ -39,15 +47,25 @@ export function writeStep(app, step) {
   if (step !== stateOf(location.hash).step) writeAddress(app, { step });
 }
 
-// acceptAnswer stores the current answer, which the engine has found correct.
+// accepted has the last answer to each exercise that the engine has found correct, by the name of the exercise.
+const accepted = new Map();
+
+// acceptAnswer notes that the engine has found the current answer correct. It stores only the student's own answer.
 export function acceptAnswer(exercise) {
-  keepSolution(exercise, currentAnswer(), true);
+  accepted.set(exercise.name, currentAnswer());
+  if (!isLinked(exercise, currentAnswer())) keepSolution(exercise, currentAnswer(), true);
 }
 
-// isCorrect reports whether the answer on screen is the stored solution.
-export function isCorrect(exercise) {
+// isSolution reports whether the answer on screen is the stored solution.
+export function isSolution(exercise) {
   const solution = solutionTo(exercise);
   return Boolean(solution) && sameAnswer(solution, currentAnswer());
+}
+
+// isCorrect reports whether the answer on screen is known to be correct.
+export function isCorrect(exercise) {
+  const answer = accepted.get(exercise.name);
+  return isSolution(exercise) || (Boolean(answer) && sameAnswer(answer, currentAnswer()));
 }
 
 // isRejected reports whether the answer on screen is a stored solution that today's rules do not accept.
@@ -71,7 +89,8 @@ export function answerText(exercise, { steps, blanks, place, yaml }) {
 }
 
 // withConstant sets a constant in the text of a spec whose key "set" is written with braces.
-function withConstant(text, [name, value]) {
+function withConstant(text, [name, given]) {
+  const value = given || '__';
   const present = new RegExp(`([{,]\\s*${name}: )[^,}]*`);
   if (present.test(text)) return text.replace(present, (_, key) => key + value);
   return /^set: \{/m.test(text) ? text.replace(/^set: \{/m, (key) => `${key}${name}: ${value}, `) : `${text}set: {${name}: ${value}}\n`;

@@ -2,9 +2,9 @@
 // picture, in a form or in the exercise file.
 import { action, copyLinkButton, download, el, prose, show, singleClick } from './dom.js';
 import { stateOf } from './address.js';
-import { acceptAnswer, answerQuestion, answerText, currentAnswer, isCorrect, isRejected, replaceAnswer, visitExercise, writeAnswer } from './answer.js';
+import { acceptAnswer, answerQuestion, answerText, currentAnswer, isCorrect, isRejected, isSolution, replaceAnswer, visitExercise, writeAnswer } from './answer.js';
 import { exerciseInput } from './inputs.js';
-import { isPersistent, keepDraft, solutionTo } from './progress.js';
+import { isLinked, isPersistent, keepDraft, markLinked, solutionTo } from './progress.js';
 import { progressOf } from './searches.js';
 
 // exercisePage builds the page for the current entry of the history.
@@ -14,6 +14,7 @@ export function exercisePage(app, exercise) {
   const status = el('div', { class: 'exercise-status', 'data-exercise-status': true });
   const explanation = el('div', {});
   const solution = el('p', { class: 'dim source' });
+  const linkNotice = el('p', { class: 'dim source' });
   const grader = graderOf(app, exercise, () => {
     solved();
     if (exercise.blanks) input.update();
@@ -44,12 +45,24 @@ export function exercisePage(app, exercise) {
     drawSolution();
   }
 
+  function adopt() {
+    markLinked(exercise, currentAnswer(), false);
+    solved();
+  }
+
+  function drawLinkNotice() {
+    const canAdopt = isCorrect(exercise) && !isSolution(exercise) && isLinked(exercise, currentAnswer());
+    linkNotice.hidden = !canAdopt;
+    show(linkNotice, canAdopt ? ['This answer came from a link. ', action('adopt-answer', { onclick: singleClick(adopt) }, 'Keep it as my solution')] : []);
+  }
+
   function drawSolution() {
+    drawLinkNotice();
     const stored = solutionTo(exercise);
     const text = isPersistent(exercise) ? 'You have solved this exercise. ' : 'This browser cannot store your solution, so copy the link. ';
     solution.toggleAttribute('data-solved', Boolean(stored));
     solution.hidden = !stored;
-    show(solution, [stored && text, stored && !isCorrect(exercise) && action('show-solution', { onclick: singleClick(() => replace(stored)) }, 'Show my solution')]);
+    show(solution, [stored && text, stored && !isSolution(exercise) && action('show-solution', { onclick: singleClick(() => replace(stored)) }, 'Show my solution')]);
   }
 
   function update() {
@@ -84,7 +97,7 @@ export function exercisePage(app, exercise) {
   const save = () => download(`${exercise.name}.yaml`, 'application/yaml', answerText(exercise, currentAnswer()));
   const handIn = el('span', { class: 'buttons hand-in' }, el('span', { class: 'dim' }, 'Hand in:'), copyLinkButton(), action('download-answer', { onclick: save }, 'Download'));
   // The buttons come before the status, so that neither a grade nor the end of a search moves them.
-  const panel = el('div', {}, form, el('p', { class: 'buttons' }, grader.button, handIn), status, solution, explanation, fileSection(exercise, editor));
+  const panel = el('div', {}, form, el('p', { class: 'buttons' }, grader.button, handIn), status, linkNotice, solution, explanation, fileSection(exercise, editor));
   return { root: el('div', { class: 'lesson-columns exercise' }, goal, stage, panel), readsAddress: true, stop, player: () => input.theater.player };
 }
 

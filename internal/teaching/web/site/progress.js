@@ -1,6 +1,7 @@
 // A student's progress. Each exercise has a draft, which lasts as long as the browser's tab,
 // and a solution, which persists. Only keepSolution and forgetProgress change a solution.
 // A solution counts only for the version of the exercise that has graded it.
+// The tab also records which answers came from a link, because another student may have written those.
 import { addressOf, emptyState, stateOf } from './address.js';
 
 // answerIn returns the parts of a screen's state that hold an answer.
@@ -52,6 +53,25 @@ export function keepDraft(exercise, answer) {
   drafts.set(`kept ${exercise.name}`, encodeAnswer(answer));
 }
 
+/**
+ * markLinked records whether an answer came from a link, and not from the student's own input.
+ * @param {object} exercise
+ * @param {object} answer
+ * @param {boolean} isFromLink
+ */
+export function markLinked(exercise, answer, isFromLink) {
+  drafts.set(`linked ${exercise.name} ${encodeAnswer(answer)}`, isFromLink ? 'yes' : null);
+}
+
+/**
+ * @param {object} exercise
+ * @param {object} answer
+ * @returns {boolean} whether the answer came from a link
+ */
+export function isLinked(exercise, answer) {
+  return Boolean(drafts.get(`linked ${exercise.name} ${encodeAnswer(answer)}`));
+}
+
 // lastAnswerTo returns the answer to which the lesson returns: the draft, or else the solution.
 export function lastAnswerTo(exercise) {
   const kept = drafts.get(`kept ${exercise.name}`);
@@ -71,8 +91,8 @@ export function takeEarlierGrade(exercise, text) {
  * @param {object} exercise
  * @returns {string} a text that changes with the rules of the exercise
  */
-function rulesOfExercise({ task, start }) {
-  return JSON.stringify([task, start]);
+function rulesOfExercise({ task, start, offers }) {
+  return JSON.stringify([task, start, offers]);
 }
 
 // keepSolution stores an answer. Unless isGraded is set, the answer does not count yet.
