@@ -189,7 +189,7 @@ func renderHTML(w io.Writer, f *traces.File, o Options) error {
 	p := page{
 		MC: f.MC, Name: f.Spec.Name, Title: tell.Heading(f), Verdict: string(f.Verdict), Property: explanation.PropertyLabel(f),
 		Subject: o.Background.Subject, Origin: tell.Source(f) + found(f), Settings: tell.Settings(f),
-		Refs: wording.Refs(f.Spec.Refs), Losses: tell.Losses(f), Why: tell.Cause(f), Closed: tell.Closed(f), Summary: tell.Finding(f), Fair: tell.Evidence(f),
+		Refs: wording.Refs(f.Spec.Refs), Losses: tell.Losses(f), Why: tell.Cause(f), Closed: tell.Fix(f), Summary: tell.Finding(f), Fair: tell.Evidence(f),
 		WrongLabel: "Go to cause", EndLabel: "Last step", Replay: o.Replay,
 		Ending: d.endingNote(), Last: len(played.Steps), States: f.States(), Width: d.width, Height: d.height, Names: d.names, Data: newPageData(f, o.Comparison, d),
 		Logs: d.logs, Acks: acknowledges(f), Kept: len(f.Analysis().Losses) > 0, Lanes: template.HTML(d.drawNames()), Bands: template.HTML(d.drawBands(10)),

@@ -110,7 +110,7 @@ func (d *diagram) draw() {
 	if w := d.f.Property.Witness; w != "" {
 		d.note(max(len(d.names)-1, 0), d.text(string(d.f.Verdict)+": "+w))
 	}
-	for _, paragraph := range slices.Concat(tell.Cause(d.f), tell.Closed(d.f)) {
+	for _, paragraph := range slices.Concat(tell.Cause(d.f), tell.Fix(d.f)) {
 		d.turn(d.text(paragraph))
 	}
 }

@@ -93,7 +93,7 @@ func explanationOf(f *traces.File, c *traces.Comparison) []string {
 	if c != nil {
 		cause = []string{tell.ComparisonSummary(c)} // It has the cause.
 	}
-	return slices.Concat(tell.Finding(f), tell.Losses(f), tell.Evidence(f), cause, tell.Closed(f))
+	return slices.Concat(tell.Finding(f), tell.Losses(f), tell.Evidence(f), cause, tell.Fix(f))
 }
 
 // legend says what the signs mean.

@@ -130,7 +130,7 @@ func TestSummaryHasTheFour(t *testing.T) {
 	if !testtier.Full() {
 		return
 	}
-	end := tell.Closed(shippedTrace(t, "reelected-leader-stale-offsets"))
+	end := tell.Fix(shippedTrace(t, "reelected-leader-stale-offsets"))
 	if len(end) != 1 || !strings.Contains(end[0], "Proposed fix (reelection_resets_follower_state=on): ") {
 		t.Errorf("what no release closes is closed by: %q", end)
 	}
