@@ -18,6 +18,9 @@ type planStep func(ctx context.Context, m *transition.System, opt Options, next 
 // searchPlan returns what happens around a search, from the outermost step to the innermost.
 // Each search of a step passes through all the steps below it, and ends in runSearch.
 // For example, the symmetry step runs once for each view.
+//
+// A search that checks a temporal formula can start two more searches itself: one without the SYMMETRY,
+// and then one without the VIEW. They decide only that formula; see decideUnreduced in liveness_formula_checks.go.
 func searchPlan(opt Options) []planStep {
 	reduceModel := searchAbstraction
 	if opt.Search == transition.CoarseSearch {

@@ -85,6 +85,9 @@ func leaveOpenAtLimits(r *Result[transition.State], limits []Reason) {
 	weakenSearch(r, model.Inconclusive)
 }
 
+// replace gives a property the result of another search, which has decided it more precisely.
+func (p *PropertyResult[S]) replace(other PropertyResult[S]) { *p = other }
+
 // withdraw removes the verdict on a property and its trace. The reason can be empty.
 func (p *PropertyResult[S]) withdraw(reason string) {
 	*p = PropertyResult[S]{Name: p.Name, Kind: p.Kind, Verdict: model.Inconclusive, Witness: reason}

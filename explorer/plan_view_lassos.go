@@ -39,7 +39,7 @@ func (v *viewSearches) restoreLassos() {
 		own := r.property(p.Name)
 		isRefuted := slices.Contains(v.exhausted, p.Name) && own.Verdict != model.Inconclusive
 		if !isRefuted && !own.isFinding() {
-			*own = p
+			own.replace(p)
 		}
 	}
 }

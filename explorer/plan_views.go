@@ -322,7 +322,7 @@ func (v *viewSearches) add(view transition.View, other *Result[transition.State]
 		case found != nil && p.Kind.Temporal() && other.Complete:
 			// The first check has had higher limits for its search without reductions.
 			if keepsVerdict := view.IsForSteps && found.Verdict == model.Inconclusive; !keepsVerdict {
-				*p = *found
+				p.replace(*found)
 			}
 		case meetsHiddenBound: // The user has chosen that bound, so it is no gap for an added property.
 			limit.Cause = "a bound of the specification"
