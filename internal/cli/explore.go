@@ -168,9 +168,9 @@ func (c *exploreCommand) openSpec(loader *load.Loader, e *web.Engine) error {
 	switch {
 	case t.IsQuestion() && t.Scenario.Mode != nil:
 		e.Own = t.Spec // Older addresses name this spec.
-		e.Opening.Place = web.Place{Mode: t.Scenario.Mode.Name, Set: t.Spec.Constants(), Without: t.Spec.Without}
+		e.Opening.Place = web.PlaceOfMode(t)
 	case isUserFile, dependsOnFlags, specfile.IsModule(t.Spec.Model):
-		e.Own = t.Spec
+		e.Own, e.OwnRequest = t.Spec, new(loader.RequestFor(t))
 	case t.Origin == load.FromModel:
 		e.Opening.Place = web.Place{Model: t.Spec.Model, Set: t.Spec.Set}
 	}

@@ -135,7 +135,7 @@ func (c *exploreCommand) files() outfile.Plan {
 	}
 	if c.Output != "" && isDirectory(c.Output) {
 		names, _ := fs.Glob(web.Site(), "*") // The pattern is valid.
-		for _, name := range append(names, "mc.wasm", "wasm_exec.js") {
+		for _, name := range append(names, web.EngineFile, "wasm_exec.js") {
 			plan.Outputs = append(plan.Outputs, filepath.Join(c.Output, name))
 		}
 	}

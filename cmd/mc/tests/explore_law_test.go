@@ -194,12 +194,11 @@ func TestPageOpensEachResultOfItsCheck(t *testing.T) {
 		e, place := exploreCounterModule(t, config)
 		results := askExplorer[web.Checked](t, e, web.Question{Op: web.AskCheck, Place: place}).Properties
 		r := results[slices.IndexFunc(results, func(r web.ClaimResult) bool { return r.Name == property })]
-		place.Property, place.Lasso = r.Name, r.Lasso
-		q := web.Question{Op: "explain", Place: place, Steps: r.Steps, Brief: true}
-		if got := askExplorer[pageAccount](t, e, q).Violated; !r.HasTrace || got != property {
+		q := web.Question{Op: "explain", Place: r.Trace.Place, Steps: r.Trace.Steps, Brief: true}
+		if got := askExplorer[pageAccount](t, e, q).Violated; got != property {
 			t.Errorf("%s: the result %+v opens as a violation of %q", config, r, got)
 		}
-		if q.Steps = []string{"Inc"}; r.Lasso != nil {
+		if q.Steps = []string{"Inc"}; q.Place.Lasso != nil {
 			q.Place.Lasso = &web.Lasso{Steps: 1, To: 1} // Fairness rules this out in cycle.cfg.
 			if got := askExplorer[pageAccount](t, e, q).Violated; (got != "") != (config == "stuttering.cfg") {
 				t.Errorf("%s: stuttering after one step violates %q", config, got)

@@ -6,6 +6,7 @@ package ownfile
 
 import (
 	"bytes"
+	"compress/gzip"
 	"io"
 	"mc/internal/base/textenc"
 	"os"
@@ -54,7 +55,16 @@ func SiteFile(startPage string) *Kind {
 	if earlier.Matches(startPage) {
 		return &Kind{Sealed.name, 0, func([]byte) bool { return true }}
 	}
-	return &Kind{Sealed.name, maxSealed, anyOf(isUnedited, IsWebAssembly)}
+	return &Kind{Sealed.name, maxSealed, anyOf(isUnedited, isCompressedWebAssembly)}
+}
+
+func isCompressedWebAssembly(content []byte) bool {
+	r, err := gzip.NewReader(bytes.NewReader(content))
+	if err != nil {
+		return false
+	}
+	start, err := io.ReadAll(io.LimitReader(r, 8))
+	return err == nil && IsWebAssembly(start)
 }
 
 // IsWebAssembly reports whether content starts like a WebAssembly module.

@@ -69,7 +69,7 @@ func TestExportReplacesOnlyItsOwnFiles(t *testing.T) {
 		t.Fatalf("README.md has %.40q; error: %v", contents()["README.md"], err)
 	}
 	own := contents()
-	for name, text := range map[string]string{"index.html": notes, "explore.css": own["explore.css"] + "p {}\n", "mc.wasm": notes} {
+	for name, text := range map[string]string{"index.html": notes, "explore.css": own["explore.css"] + "p {}\n", web.EngineFile: notes} {
 		write(t, "out/"+name, text)
 		before := contents()
 		if err := export("3"); !errors.As(err, new(*fileguard.ForeignError)) || !maps.Equal(before, contents()) {

@@ -52,6 +52,15 @@ func (l *Loader) Find() (*Selection, error) {
 	return selection, found.problems.Err()
 }
 
+// RequestFor returns a request that selects a target of Find again, even if its spec file has changed or was a pipe.
+func (l *Loader) RequestFor(t Target) Request {
+	request := l.Request
+	if t.Origin == FromFile {
+		request.Supplied = t.written
+	}
+	return request
+}
+
 type foundSpecs struct {
 	specs     []*specfile.Spec
 	problems  specfile.Problems // of the invalid spec files
@@ -65,6 +74,8 @@ type foundSpecs struct {
 func (l *Loader) read(found *foundSpecs) (err error) {
 	var spec *specfile.Spec
 	switch saved := l.Continues; {
+	case l.Supplied != nil:
+		spec = l.Supplied.Clone()
 	case l.IsRestored && saved.Text != "":
 		spec, err = specfile.Parse(saved.File, []byte(saved.Text))
 	case l.IsRestored && saved.Module != "":

@@ -48,6 +48,9 @@ type Request struct {
 	Names []string
 	Model string
 
+	// Supplied, if set, is the spec that Names or Model stands for. The loader then reads no spec file.
+	Supplied *specfile.Spec
+
 	// Question, if set, selects a mode or its parameters. It needs no Names or Model.
 	Question *modes.Question
 

@@ -3,7 +3,6 @@ package web
 // This file runs mc check on the model of a place.
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -11,24 +10,23 @@ import (
 
 	"mc/internal/base/english"
 	"mc/internal/check/registry"
-	"mc/internal/matrix"
 	"mc/internal/report"
 	"mc/model/view"
+	"mc/traces"
 	"mc/traces/explanation"
 	"mc/traces/explanation/page"
 )
 
-// check searches every state of a place.
+// check answers what mc check answers for a place.
 func (e *Engine) check(ctx context.Context, p *place, q Question, progress func(Progress)) (*Checked, error) {
 	if p.spec.Script() != nil {
 		return nil, fmt.Errorf("the spec %s only runs a fixed list of steps; to check all states, open its model from the home page", p.spec.Name)
 	}
-	t, own := p.target, e.options(q.Limits, progress)
-	t.Spec, t.NoFixes, t.Job.Version = p.spec.Clone(), true, e.version
-	o := &t.Job.Options
-	o.Workers, o.Memory, o.Progress, o.KeepGoing = own.Workers, own.Memory, own.Progress, true
-	o.MaxStates, o.Timeout = cmp.Or(own.MaxStates, o.MaxStates), cmp.Or(own.Timeout, o.Timeout)
-	r, err := matrix.CheckWithHistory(ctx, e.suite, t)
+	t, err := e.targetOf(ctx, p, nil, q.Limits, progress)
+	if err != nil {
+		return nil, err
+	}
+	r, err := e.run(ctx, t)
 	if failure, ok := errors.AsType[*registry.EvaluationError](err); ok && failure.Trace != nil {
 		start, steps, lost := p.locate(failure.Trace)
 		if lost != nil {
@@ -36,7 +34,7 @@ func (e *Engine) check(ctx context.Context, p *place, q Question, progress func(
 		}
 		return &Checked{Says: err.Error(), Failure: &Failure{err.Error(), append([]string{}, steps...), start}}, nil
 	}
-	if err := cmp.Or(err, ctx.Err()); err != nil {
+	if err != nil {
 		return nil, err
 	}
 
@@ -52,29 +50,41 @@ func (e *Engine) check(ctx context.Context, p *place, q Question, progress func(
 		if k := slices.IndexFunc(x.Results, func(r explanation.Result) bool { return r.Property == property.Name }); k >= 0 {
 			one.Clauses = x.Results[k].Clauses
 		}
-		if err := e.addTrace(p, &one, property); err != nil {
-			return nil, err
+		if property.Trace != nil {
+			if one.Trace, err = e.openResult(p, property.Trace); err != nil {
+				return nil, err
+			}
 		}
 		c.Properties = append(c.Properties, one)
 	}
 	return c, nil
 }
 
-// addTrace adds the trace of a verdict, if it has one.
-func (e *Engine) addTrace(p *place, result *ClaimResult, property report.Property) error {
-	if property.Trace == nil {
-		return nil
+// openResult returns the opening of a trace that the check of p has found. The opening has other
+// constants if the trace needs them, because a check also searches beyond its bounds.
+func (e *Engine) openResult(p *place, f *traces.File) (*Opening, error) {
+	o, err := p.opening(f)
+	if err != nil && p.isModule() {
+		if p, err = e.at(p.place.with(f.Source.Set)); err == nil {
+			o, err = p.opening(f)
+		}
+	} else if err != nil {
+		o, err = e.openSteps(f)
 	}
-	o, err := p.opening(property.Trace)
+	if err != nil {
+		return nil, err
+	}
+	return o, e.addProperty(o, f)
+}
+
+// addProperty completes the opening of a trace with its property, and with its cycle if it has one.
+func (e *Engine) addProperty(o *Opening, f *traces.File) error {
+	o.Place.Property, o.Place.Lasso = f.Property.Name, nil
+	p, err := e.at(o.Place) // The trace may have another initial state.
 	if err != nil {
 		return err
 	}
-	o.Place.Lasso = nil
-	if p, err = e.at(o.Place); err == nil { // The trace may have another initial state.
-		err = p.addCycle(o, property.Trace)
-	}
-	result.HasTrace, result.Start, result.Steps, result.Lasso = true, o.Place.Start, o.Steps, o.Place.Lasso
-	return err
+	return p.addCycle(o, f)
 }
 
 // constraints names the constraints of the model.

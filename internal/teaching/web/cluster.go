@@ -7,7 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"mc/internal/check/releases"
 	"mc/internal/forensics/assess"
 	"mc/model"
 	"mc/traces"
@@ -114,16 +113,9 @@ func (e *Engine) opening(f *traces.File) Opening {
 // releases lists every release that can be assessed, oldest first. It includes the
 // releases that the model defines as variations of another release.
 func (e *Engine) releases() []string {
-	names := e.know.Releases()
-	if len(names) == 0 {
+	if len(e.know.Releases()) == 0 {
 		return nil
 	}
 	families := e.know.Entry.Variants().Families
-	if last := families[len(families)-1]; last.Versions {
-		for _, v := range last.Also {
-			names = append(names, v.Name)
-		}
-		slices.SortStableFunc(names, releases.CompareNames)
-	}
-	return names
+	return namesOfFamily(families[len(families)-1])
 }

@@ -46,6 +46,9 @@ func (p *place) where(steps []string, from int, brief bool) (*At, error) {
 	for i := from; i <= last; i++ {
 		at.Claims, propertyErr = p.evaluateProperties(i)
 		event := p.event(f, skipped, names[:i], at.Claims)
+		if p.isModule() {
+			event.Outcome = p.session.OutcomeAt(i)
+		}
 		switch n := i - skipped; {
 		case n < 0:
 		case problem != nil:

@@ -10,6 +10,7 @@ import (
 	"sync"
 
 	"mc/internal/base/bounded"
+	"mc/internal/check/load"
 	"mc/internal/check/registry"
 	"mc/internal/check/specfile"
 	"mc/internal/check/suite"
@@ -29,6 +30,8 @@ type Engine struct {
 
 	// Own is a spec that does not come with the program; nil: there is none.
 	Own *specfile.Spec
+	// OwnRequest has the flags that selected Own, if there were any. The check of the unchanged spec repeats them.
+	OwnRequest *load.Request
 	// Opening is what the explorer was started with; nil: nothing.
 	Opening *Opening
 	// Workers and Memory are those of every search; 0: what the engine takes itself.
@@ -110,6 +113,8 @@ func (e *Engine) Answer(ctx context.Context, q Question, progress func(Progress)
 		return e.form()
 	case AskAssess:
 		return e.assess(ctx, q, progress)
+	case askRelocate:
+		return e.relocate(q)
 	}
 	p, err := e.at(q.Place)
 	if err != nil {

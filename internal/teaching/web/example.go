@@ -10,11 +10,9 @@ import (
 	"mc/internal/check/diagnose"
 	"mc/internal/check/load"
 	"mc/internal/check/specfile"
-	"mc/internal/matrix"
 	"mc/internal/teaching/coach"
 	"mc/model"
 	"mc/traces"
-	"mc/traces/explanation"
 	"mc/traces/explanation/storyboard"
 )
 
@@ -31,6 +29,8 @@ type example struct {
 	Setting *Setting `json:"setting,omitempty"`
 	// Change is the fix, for the screen "Compare versions".
 	Change Change `json:"change"`
+	// Remaining is another counterexample that the fix does not prevent, if mc has found one.
+	Remaining *Opening `json:"remaining,omitempty"`
 	// Locked means that the reader cannot continue the trace with other steps.
 	Locked bool `json:"locked,omitempty"`
 }
@@ -55,16 +55,12 @@ func (e *Engine) checkedTrace(ctx context.Context, name string, limits Limits, p
 	if err != nil {
 		return nil, err
 	}
-	// A request by name would prefer a file in the working directory.
-	request := load.Request{Model: spec.Model, Search: e.options(limits, progress),
-		Select: func([]*specfile.Spec) ([]*specfile.Spec, error) { return []*specfile.Spec{spec}, nil }}
-	loader := e.loader(request, func(string) {})
-	selection, err := loader.Specs(ctx)
+	t, err := e.target(ctx, load.Request{Supplied: spec}, limits, progress)
 	if err != nil {
 		return nil, err
 	}
-	result, err := matrix.CheckWithHistory(ctx, &loader.Suite, selection.Targets[0])
-	if err := cmp.Or(err, ctx.Err()); err != nil {
+	result, err := e.run(ctx, t)
+	if err != nil {
 		return nil, err
 	}
 	return result.Trace(), nil
@@ -108,7 +104,7 @@ func (e *Engine) example(ctx context.Context, p *place, q Question, progress fun
 		return nil, err
 	}
 
-	x := &example{Title: explanation.Heading(f), account: p.accountOf(f), Place: o.Place}
+	x := &example{Title: cmp.Or(f.Spec.Title, p.titleOf(f)), account: p.accountOf(f), Place: o.Place, Remaining: e.remainingOf(c)}
 	shown, fields := f, storyboard.Fields(f, c)
 	if len(q.Steps) > 0 {
 		if x.Setting, err = e.setting(ctx, p, true); err != nil {

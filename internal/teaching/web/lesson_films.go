@@ -45,8 +45,10 @@ func (e *Engine) sceneFilm(book *lesson.Book, l *lesson.Lesson, part *lesson.Par
 		against = *part.Against
 	}
 	out := &film{Labels: f.Labels, Steps: steps[:part.Until], Sides: sidesOf(f, part.Comparison, shownFields(l))}
-	if out.Marks = marksOf(explanation.OfTrace(f)); part.Comparison != nil {
+	if part.Comparison != nil {
 		out.Marks = explanation.Compare(part.Comparison).Marks
+	} else if out.Marks, err = e.sceneMarks(part.Run, f, steps); err != nil {
+		return nil, err
 	}
 	for i := range out.Sides {
 		side := &out.Sides[i]
@@ -62,6 +64,25 @@ func (e *Engine) sceneFilm(book *lesson.Book, l *lesson.Lesson, part *lesson.Par
 	}
 	out.Place, out.Other, err = e.sandbox(Place{Spec: part.Run}, against.As, against.Set)
 	return out, err
+}
+
+// sceneMarks returns the marks of a scene's trace. If the trace violates a weaker form of a guarantee,
+// they show the first violation of the guarantee itself, which is where the picture labels a record as lost.
+func (e *Engine) sceneMarks(spec string, f *traces.File, steps []string) (map[int][]string, error) {
+	p, err := e.at(Place{Spec: spec})
+	if err != nil {
+		return nil, err
+	}
+	if main := p.guaranteeOf(f.Property.Name).Property; main != "" && main != f.Property.Name {
+		first, err := e.counterexample(p, Question{Steps: steps, Properties: []string{main}})
+		if err != nil {
+			return nil, err
+		}
+		if first != nil && len(first.Steps) < len(f.Steps) {
+			f = first
+		}
+	}
+	return marksOf(explanation.OfTrace(f)), nil
 }
 
 // exerciseFilm draws the steps that come with an exercise, and lists its blanks.

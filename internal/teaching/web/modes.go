@@ -8,13 +8,16 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 
 	"mc/internal/base/collect"
 	"mc/internal/base/english"
 	"mc/internal/check/diagnose"
 	"mc/internal/check/load"
 	"mc/internal/check/modes"
+	"mc/internal/check/releases"
 	"mc/internal/check/specfile"
+	"mc/model"
 	"mc/traces"
 )
 
@@ -37,6 +40,25 @@ func (at Place) with(constants map[string]string) Place {
 	return at
 }
 
+// PlaceOfMode returns the place of a question about a mode. It keeps every constant that the flags
+// name, even one with its default value, because a check does not raise such a bound.
+func PlaceOfMode(t load.Target) Place {
+	set, _ := load.ParseAssignments("", t.Overrides.Set) // The target has accepted them.
+	for _, parameter := range t.Scenario.Catalog.Parameters {
+		if n, isGiven := t.Scenario.Given[parameter.Name]; isGiven {
+			set[parameter.Constant] = strconv.Itoa(n)
+		}
+	}
+	return Place{Mode: t.Scenario.Mode.Name, Set: set, Without: t.Spec.Without}
+}
+
+// writtenConstants returns the constants that a place sets, also those that it names by a configuration setting.
+func (p *place) writtenConstants() map[string]string {
+	set := maps.Clone(p.spec.Constants())
+	maps.DeleteFunc(set, func(name, _ string) bool { return !slices.Contains(p.target.Written, name) })
+	return set
+}
+
 // modeSpec returns the spec that mc check uses for the mode of a place. The caller applies the place's constants.
 func (e *Engine) modeSpec(asked Place) (*specfile.Spec, error) {
 	c := e.modes()
@@ -49,7 +71,6 @@ func (e *Engine) modeSpec(asked Place) (*specfile.Spec, error) {
 	}
 	spec := specfile.New(c.Model, specfile.Place{Flag: "mode " + m.Name})
 	spec.Name, spec.Mode, spec.Limits.States = m.Name+"-mode", m.Name, c.MaxStates
-	spec.Title = english.Capital(m.Name) + " mode: " + m.Summary
 
 	reduced := spec.Clone() // A constant or a disabled action can rule out symmetry reduction.
 	reduced.Symmetry, reduced.Set, reduced.Without, reduced.Init = specfile.On, asked.with(nil).Set, asked.Without, asked.Init
@@ -103,27 +124,31 @@ func (p *place) describeVersion(s *Setting) {
 	s.Settings[i].Value = s.Version
 }
 
-// comparable lists the modes and the versions of a model. The list includes own, which may be a release that shares a version.
-func (p *place) comparable(own string) (groups []VersionGroup) {
+// comparable lists the modes, the versions and every release of a model.
+func (p *place) comparable() (groups []VersionGroup) {
 	if p.modes != nil {
 		groups = []VersionGroup{{"Modes", p.modes.Names()}}
 	}
-	variants := p.entry.Variants()
-	if variants == nil {
-		return groups
-	}
-	meant, _ := variants.Resolve(own) // A model without a version key has no own version.
-	for _, family := range variants.Families {
-		group := VersionGroup{Label: english.Capital(family.Name)}
-		for _, v := range family.List {
-			group.Names = append(group.Names, v.Name)
-			if v.Name == meant.Name && v.Name != own {
-				group.Names = append(group.Names, own)
-			}
+	if variants := p.entry.Variants(); variants != nil {
+		for _, family := range variants.Families {
+			groups = append(groups, VersionGroup{english.Capital(family.Name), namesOfFamily(family)})
 		}
-		groups = append(groups, group)
 	}
 	return groups
+}
+
+// namesOfFamily lists the members of a family. A family of releases also has those that the model defines as variations of another release.
+func namesOfFamily(family model.Family) (names []string) {
+	for _, v := range family.List {
+		names = append(names, v.Name)
+	}
+	if family.Versions {
+		for _, v := range family.Also {
+			names = append(names, v.Name)
+		}
+		slices.SortStableFunc(names, releases.CompareNames)
+	}
+	return names
 }
 
 // describeMode adds the mode of a place to its description. If the address names the mode,

@@ -34,7 +34,43 @@ func (e *Engine) moduleTrace(f *traces.File) (*Opening, error) {
 	if err != nil {
 		return nil, err
 	}
-	return p.opening(f)
+	o, err := p.opening(f)
+	if err == nil {
+		o.Outcomes, err = e.outcomesOf(o)
+	}
+	return o, err
+}
+
+// outcomesOf returns the outcomes of the initial state and the steps of an opening.
+func (e *Engine) outcomesOf(o *Opening) (outcomes []string, err error) {
+	p, err := e.at(o.Place)
+	if err != nil {
+		return nil, err
+	}
+	p.Lock()
+	defer p.Unlock()
+	if err := p.followAll(o.Steps); err != nil {
+		return nil, err
+	}
+	for n := range len(o.Steps) + 1 {
+		outcomes = append(outcomes, p.session.OutcomeAt(n))
+	}
+	return outcomes, nil
+}
+
+// relocate finds the trace of a request by its outcomes, because an edit may have reordered the choices.
+func (e *Engine) relocate(q Question) (*Opening, error) {
+	first := q.Place
+	first.Start = 0 // The recorded position may no longer exist.
+	p, err := e.at(first)
+	if err != nil {
+		return nil, err
+	}
+	p.Lock()
+	defer p.Unlock()
+	o := &Opening{Place: q.Place, At: len(q.Steps)}
+	o.Place.Start, o.Steps, err = p.session.Relocate(q.Place.Start, q.Steps, q.Outcomes)
+	return o, err
 }
 
 // isModule reports whether the model is a TLA+ module.

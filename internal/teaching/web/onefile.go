@@ -1,8 +1,6 @@
 package web
 
 import (
-	"bytes"
-	"compress/gzip"
 	"crypto/sha256"
 	"encoding/base64"
 	"encoding/json"
@@ -22,30 +20,9 @@ var (
 	module     = regexp.MustCompile(`(?m)^(import|export)\b`)
 )
 
-// unpackEngine is how a page in one file comes by its worker and its engine: both stand in
-// it, the engine packed. (It is the code of a page, which has no other way to it.)
-const unpackEngine = `'use strict';
-const text = id => document.getElementById(id).textContent;
-globalThis.mcOneFile = {
-  worker: () => URL.createObjectURL(new Blob([JSON.parse(text('mc-worker'))], { type: 'text/javascript' })),
-  engine: async () => {
-    if (document.readyState === 'loading') await new Promise(done => addEventListener('DOMContentLoaded', done));
-    const encoded = text('mc-engine'), parts = [];
-    for (let at = 0; at < encoded.length; at += 1 << 20) {
-      const bytes = atob(encoded.slice(at, at + (1 << 20))), part = new Uint8Array(bytes.length);
-      for (let i = 0; i < bytes.length; i++) part[i] = bytes.charCodeAt(i);
-      parts.push(part);
-      await new Promise(done => setTimeout(done)); // The picture keeps moving.
-    }
-    const plain = new Blob(parts).stream().pipeThrough(new DecompressionStream('gzip'));
-    return WebAssembly.compile(await new Response(plain).arrayBuffer());
-  },
-};
-`
-
 // oneFile is the page with its style, modules, worker, loader and engine in it. What it
 // runs is named by its digest in the page's policy; it asks for nothing.
-func oneFile(site fs.FS, engine, loader []byte, start string) ([]byte, error) {
+func oneFile(site fs.FS, engine, loader []byte, answers string) ([]byte, error) {
 	read := func(name string) string {
 		text, err := fs.ReadFile(site, name)
 		if err != nil {
@@ -66,37 +43,17 @@ func oneFile(site fs.FS, engine, loader []byte, start string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	packed, err := zipped(engine)
-	if err != nil {
-		return nil, err
-	}
 	worker := strings.Replace(read("worker.js"), "importScripts('wasm_exec.js')", "void 0", 1)
-	rules := fmt.Sprintf("content=\"default-src 'none'; script-src '%s' '%s' 'wasm-unsafe-eval' blob:; style-src '%s'; worker-src blob:; img-src data:; "+
-		"base-uri 'none'; form-action 'none'\"", digest(unpackEngine), digest(code), digest(css))
+	rules := fmt.Sprintf("content=\"default-src 'none'; script-src '%s' 'wasm-unsafe-eval' blob:; style-src '%s'; worker-src blob:; img-src data:; "+
+		"base-uri 'none'; form-action 'none'\"", digest(code), digest(css))
 	page = policy.ReplaceAllLiteralString(page, rules)
 	page = strings.Replace(page, style[0], "<style>"+css+"</style>", 1)
 	page = styleLink.ReplaceAllString(page, "")
 	// The page starts before the browser has read the engine, which comes last.
 	page = strings.Replace(page, entry[0], "", 1)
-	page = withStart(page, start+"<script type=\"application/json\" id=\"mc-worker\">"+quoted(string(loader)+"\n"+worker)+"</script>\n"+
-		"<script>"+unpackEngine+"</script>\n<script type=\"module\" async>"+code+"</script>\n"+
-		"<script type=\"text/plain\" id=\"mc-engine\">"+packed+"</script>\n")
+	page = withElements(page, answers+"<script type=\"application/json\" id=\"mc-worker\">"+quoted(string(loader)+"\n"+worker)+"</script>\n"+
+		"<script type=\"module\" async>"+code+"</script>\n"+compressedElement("mc-engine", engine))
 	return []byte(page), nil
-}
-
-func zipped(engine []byte) (string, error) {
-	var out bytes.Buffer
-	w, err := gzip.NewWriterLevel(&out, gzip.BestCompression)
-	if err != nil {
-		return "", err
-	}
-	if _, err := w.Write(engine); err != nil {
-		return "", err
-	}
-	if err := w.Close(); err != nil {
-		return "", err
-	}
-	return base64.StdEncoding.EncodeToString(out.Bytes()), nil
 }
 
 // digest names a text in a page's policy.

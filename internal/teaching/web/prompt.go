@@ -333,6 +333,11 @@ func (x *prompt) seek(claims []string) error {
 	if err != nil {
 		return x.say("%v\n", err)
 	}
+	if found.Place != nil {
+		if x.p, err = x.e.at(*found.Place); err != nil {
+			return err
+		}
+	}
 	if len(found.Steps) > 0 {
 		x.undone = slices.Clone(found.Steps)
 		slices.Reverse(x.undone)
@@ -376,7 +381,7 @@ func (x *prompt) other(words []string) error {
 func (e *Engine) Ready() error {
 	p, err := e.at(e.Opening.Place)
 	if err == nil && e.Opening.Place.Mode != "" {
-		e.Opening.Place = e.byMode(p, p.mode()).place
+		e.Opening.Place.Set = p.writtenConstants()
 	}
 	if err == nil && e.Opening.Steps == nil {
 		e.Opening.Steps, e.Opening.At = p.script, 0

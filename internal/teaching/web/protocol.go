@@ -27,6 +27,8 @@ type Question struct {
 	Text       string   `json:"text,omitempty"`       // grade: the completed exercise file; watch: the expression
 	Watch      []string `json:"watch,omitempty"`      // save: the expressions that an HTML page shows
 
+	Outcomes []string `json:"outcomes,omitempty"` // relocate: those of the initial state and the steps, as Event had them
+
 	Settle bool              `json:"settle,omitempty"` // play: after the steps, the cluster continues by itself
 	Labels map[string]string `json:"labels,omitempty"` // play, explain: the names of records, as in a trace file
 }
@@ -50,6 +52,7 @@ const (
 
 	askWatch    Op = "watch"    // stateview.Watch: the values of a TLA+ expression from step From on
 	askRevision Op = "revision" // a string that changes when a file of a TLA+ module does
+	askRelocate Op = "relocate" // Opening: the initial state and the steps that have the given outcomes now
 	askStart    Op = "start"    // []startTab: the comparisons of the start page
 	askPlay     Op = "play"     // film: the pictures of the steps, also on Other if that is set
 	askPlayOut  Op = "play-out" // film: the same, continued after a loss until the replicas agree
@@ -139,6 +142,8 @@ type Opening struct {
 	Place Place    `json:"place"`
 	Steps []string `json:"steps,omitempty"`
 	At    int      `json:"at"` // how many of the steps are taken
+
+	Outcomes []string `json:"outcomes,omitempty"` // as in Question; set only for a saved TLA+ trace
 
 	Plays bool `json:"plays,omitempty"` // the steps are a counterexample that opens in the player
 }
@@ -249,11 +254,14 @@ type Event struct {
 	Turns  []Turn        `json:"turns,omitempty"`
 	Broken []ClaimHere   `json:"broken,omitempty"` // claims that are broken after this step, or by it
 
-	Brief   bool            `json:"brief,omitempty"` // only Name, Title and Broken are set
+	Brief   bool            `json:"brief,omitempty"` // only Name, Title, Broken and Outcome are set
 	View    model.View      `json:"view"`
 	Changes []traces.Change `json:"changes,omitempty"`
 
 	Picture *stateview.Picture `json:"picture,omitempty"` // of View, or of Diagram for a TLA+ module
+
+	// Outcome identifies the result of a step of a TLA+ module, or its initial state, across edits of the module.
+	Outcome string `json:"outcome,omitempty"`
 
 	// Diagram has the View and Changes of a TLA+ module's TraceDiagram, or in Words why there are none.
 	Diagram *Event `json:"diagram,omitempty"`
@@ -307,6 +315,9 @@ type Sought struct {
 	Seconds float64  `json:"seconds"`
 	Says    string   `json:"says"` // the same in a sentence
 
+	// Place is set if the steps need other constants than those of the request. They then start in its initial state.
+	Place *Place `json:"place,omitempty"`
+
 	Constrained bool `json:"constrained,omitempty"` // only the model's constraints kept the search from being exhaustive
 
 	Failure *Failure `json:"failure,omitempty"` // if set, only Steps and Says are set too
@@ -327,7 +338,11 @@ type Worlds struct {
 	Notices []string `json:"notices,omitempty"` // those that the command prints to standard error
 	Judged  int      `json:"judged"`            // the number of steps that the verdict covers
 
+	// Remaining is the other counterexample behind the verdict "still-fails", if the steps themselves pass.
+	Remaining *Opening `json:"remaining,omitempty"`
+
 	Names    [2]string `json:"names"`
+	Labels   [2]string `json:"labels"`  // the names that sentences use, which replace a list of constants
 	Parting  int       `json:"parting"` // the first step that is not the same; -1 if none is
 	Sentence string    `json:"sentence"`
 	Verdict  string    `json:"verdict,omitempty"` // on the other rules as a fix; see traces.Comparison
@@ -394,16 +409,13 @@ type Checked struct {
 
 // ClaimResult is the verdict on a claim.
 type ClaimResult struct {
-	Name    string   `json:"name"`
-	Verdict string   `json:"verdict"`
-	Impact  string   `json:"impact,omitempty"`
-	Witness string   `json:"witness,omitempty"`
-	Steps   []string `json:"steps,omitempty"` // from the initial state Start
-	Start   int      `json:"start,omitempty"` // as in Place
-	Lasso   *Lasso   `json:"lasso,omitempty"` // as in Place
+	Name    string `json:"name"`
+	Verdict string `json:"verdict"`
+	Impact  string `json:"impact,omitempty"`
+	Witness string `json:"witness,omitempty"`
+	Clauses string `json:"clauses,omitempty"` // the qualifications of the verdict, with their leading punctuation
 
-	HasTrace bool   `json:"hasTrace,omitempty"`
-	Clauses  string `json:"clauses,omitempty"` // the qualifications of the verdict, with their leading punctuation
+	Trace *Opening `json:"trace,omitempty"` // its place has other constants if the trace needs them
 }
 
 // Form is what a cluster can be asked about, in the names that its operators use.

@@ -40,7 +40,15 @@ func (p *place) decidable() []registry.Property {
 // trace returns the session's steps as a file about the most important property that the last step violates or reaches.
 func (p *place) trace(e *Engine) (*traces.File, error) {
 	c, _, _ := p.findProperty(slices.DeleteFunc(p.decidable(), p.isGivenAsViolated), p.session.Steps()) // A property without a value is reported with its state.
-	return p.session.File(p.meta(e, c))
+	return p.titled(p.session.File(p.meta(e, c)))
+}
+
+// titled gives a trace the heading of the page, unless a spec file has titled it.
+func (p *place) titled(f *traces.File, err error) (*traces.File, error) {
+	if err == nil && !p.hasOwnTitle() {
+		f.Spec.Title = p.titleOf(f)
+	}
+	return f, err
 }
 
 // record is trace for some steps. It also returns their names.
@@ -80,7 +88,7 @@ func (e *Engine) counterexample(p *place, q Question) (*traces.File, error) {
 	if c == nil {
 		return nil, err
 	}
-	f, err := p.session.Between(0, step, p.meta(e, c))
+	f, err := p.titled(p.session.Between(0, step, p.meta(e, c)))
 	if err == nil {
 		f.Label(q.Labels)
 	}
@@ -142,7 +150,7 @@ func (e *Engine) completeTrace(p *place, steps []string) *traces.File {
 	}
 	meta, last := p.meta(e, &property), max(lasso.Steps-1, lasso.To)
 	meta.Fairness = lasso.Fairness
-	f, err := p.session.Lasso(last, lasso.To, meta)
+	f, err := p.titled(p.session.Lasso(last, lasso.To, meta))
 	if err != nil {
 		return nil // The reader has taken other steps, or has edited the model.
 	}

@@ -28,6 +28,10 @@ func (e *Engine) seek(ctx context.Context, p *place, q Question, progress func(P
 	if err != nil {
 		return nil, err
 	}
+	wider := e.checkBeyondBounds(ctx, p, q, names, progress)
+	if wider != nil && len(q.Steps) == 0 {
+		return e.seekByCheck(ctx, p, *wider, names)
+	}
 	p, note, err := e.finite(p)
 	if err != nil {
 		return nil, err
@@ -48,6 +52,9 @@ func (e *Engine) seek(ctx context.Context, p *place, q Question, progress func(P
 	}
 	s := &Sought{Found: way.Property != "", Claim: way.Property, Impact: p.impact(way.Property), Witness: way.Witness, Steps: append([]string{}, way.Names...),
 		Whole: way.Result.Whole, States: way.Result.States, Depth: way.Result.Depth, Seconds: way.Result.Seconds, Constrained: way.Result.Constrained}
+	if wider != nil && !s.Found {
+		note += " From the initial state, this search also tries higher bounds, as mc check does."
+	}
 	s.Says = s.sentence(names, p.outcome(cmp.Or(s.Claim, names[0])), p.constraints()) + note
 	return s, p.describe(s, q.Steps)
 }
@@ -152,12 +159,17 @@ func (p *place) outcome(name string) string {
 	return "violated"
 }
 
+// anyOfProperties names the properties of a search as alternatives.
+func anyOfProperties(names []string) string {
+	if len(names) > 4 {
+		return fmt.Sprintf("any of the %d checked properties", len(names))
+	}
+	return strings.Join(names, " or ")
+}
+
 // sentence says what was found, and what it rests on.
 func (s *Sought) sentence(names []string, outcome, constraints string) string {
-	claims := strings.Join(names, " or ")
-	if len(names) > 4 {
-		claims = fmt.Sprintf("any of the %d checked properties", len(names))
-	}
+	claims := anyOfProperties(names)
 	switch {
 	case s.Found:
 		return fmt.Sprintf("The property %s is %s after %s. No shorter trace exists. The search explored %s.", s.Claim, outcome, english.Quantity(len(s.Steps), "step"), english.Quantity(int(s.States), "state"))

@@ -92,7 +92,7 @@ func (e *Engine) setting(ctx context.Context, p *place, brief bool) (*Setting, e
 		return nil, err
 	}
 	v := p.entry.Variants()
-	s := &Setting{Place: p.place, Title: cmp.Or(p.spec.Title, p.spec.Doc, p.entry.Name()), About: p.spec.About, Refs: p.spec.Refs,
+	s := &Setting{Place: p.place, Title: p.title(), About: p.spec.About, Refs: p.spec.Refs,
 		Model: p.entry.Name(), Settings: constants, Claims: []Claim{}, Impacts: []Impact{}, Starts: p.session.Starts, Steps: p.script, Check: p.spec.Check,
 		Module: p.isModule(), Revision: p.revision, Changed: p.place.Set}
 	if v != nil {
@@ -107,7 +107,7 @@ func (e *Engine) setting(ctx context.Context, p *place, brief bool) (*Setting, e
 	}
 	s.Lost = e.lost(p.entry)
 	p.describeVersion(s)
-	s.Comparable = p.comparable(s.Version)
+	s.Comparable = p.comparable()
 	if p.describeMode(s); brief {
 		return s, nil
 	}

@@ -13,7 +13,7 @@ import (
 var embedded embed.FS
 
 // Site are the files of the page as any web server may have them; beside them belong the
-// engine as WebAssembly, mc.wasm, and the loader that comes with Go, wasm_exec.js.
+// engine, [EngineFile], and the loader that comes with Go, wasm_exec.js.
 func Site() fs.FS {
 	site, err := fs.Sub(embedded, "site")
 	if err != nil {

@@ -7,11 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/base/english"
 	"mc/internal/check/diagnose"
-	"mc/internal/check/load"
 	"mc/internal/check/registry"
-	"mc/internal/check/replay"
 	"mc/model/view/stateview"
 	"mc/traces"
 	"mc/traces/explanation"
@@ -34,7 +31,8 @@ func (e *Engine) worlds(ctx context.Context, p *place, q Question) (*Worlds, err
 	}
 	c := result.Comparison
 	x, shown := explanation.Compare(c), cmp.Or(c.Script, c)
-	w := &Worlds{Title: e.comparisonTitle(p, c.File), Names: c.Names, Change: change, Notices: result.notices,
+	w := &Worlds{Title: p.titleOf(c.File), Names: c.Names, Labels: [2]string{c.Label(0), c.Label(1)}, Remaining: e.remainingOf(c),
+		Change: change, Notices: result.notices,
 		Parting: x.Table.Parting, Paragraphs: x.Paragraphs(), Marks: x.Marks, Marked: x.Marked(),
 		Verdict: c.Verdict, Judged: len(c.File.Steps), Switches: []Switch{}, Differ: []Switch{}}
 	if !change.isEmpty() {
@@ -76,21 +74,16 @@ func (e *Engine) worlds(ctx context.Context, p *place, q Question) (*Worlds, err
 	return w, p.switches(w, c, there.Variant)
 }
 
-// comparisonTitle returns the title of the spec of a trace, or else names its mode or release and its property.
-func (e *Engine) comparisonTitle(p *place, f *traces.File) string {
-	if p.place.Spec != "" && f.Spec.Hash != "" {
-		return cmp.Or(p.spec.Title, p.spec.Doc, p.spec.Name)
+// remainingOf returns the counterexample that a search of the second version has found, or nil. c may be nil.
+func (e *Engine) remainingOf(c *traces.Comparison) *Opening {
+	if c == nil || c.Remaining == nil {
+		return nil
 	}
-	subject := replay.Subject(e.loader(load.Request{}, func(string) {}), f)
-	if m := p.mode(); subject == f.Model && m != nil {
-		subject = m.Name + " mode"
-	} else if version := diagnose.VersionName(p.entry, f); subject == f.Model && version != f.Model {
-		subject += " " + version
+	o, err := e.openSteps(c.Remaining)
+	if err != nil || e.addProperty(o, c.Remaining) != nil {
+		return nil // The comparison still names the violation.
 	}
-	if f.Property.Name == "" {
-		return english.Capital(subject)
-	}
-	return english.Capital(subject) + ": " + cmp.Or(p.guaranteeOf(f.Property.Name).Text, explanation.PropertyLabel(f))
+	return o
 }
 
 // twin is a step as the other rules take it.

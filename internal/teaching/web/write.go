@@ -1,68 +1,82 @@
 package web
 
 import (
+	"bytes"
+	"compress/gzip"
+	"context"
+	"encoding/base64"
 	"encoding/json"
-	"fmt"
-	"html"
 	"io/fs"
-	"maps"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	"mc/internal/base/fileguard"
 	"mc/internal/base/ownfile"
 )
 
+// EngineFile is the file of an exported site that holds the engine, compressed with gzip.
+// Its name does not end in .gz, because some web servers would then make the browser decompress it.
+const EngineFile = "engine.bin"
+
 // ExportSite writes the page to a directory, with its engine: the program built for browsers, and its loader.
 func (e *Engine) ExportSite(dir string, engine, loader []byte) error {
-	start, err := e.startElements()
+	answers, err := e.storedAnswers()
 	if err != nil {
 		return err
 	}
-	return write(dir, engine, loader, start)
+	return write(dir, engine, loader, answers)
 }
 
 // ExportPage returns the files of [Engine.ExportSite] as one HTML page.
 func (e *Engine) ExportPage(engine, loader []byte) ([]byte, error) {
-	start, err := e.startElements()
+	answers, err := e.storedAnswers()
 	if err != nil {
 		return nil, err
 	}
-	return oneFile(Site(), engine, loader, start)
+	return oneFile(Site(), engine, loader, answers)
 }
 
-// startElements returns the pictures of the start page and the lessons, which then play before the engine has loaded.
-func (e *Engine) startElements() (string, error) {
-	tabs, err := e.startTabs()
-	if err != nil {
-		return "", err
-	}
-	table, err := e.table()
-	if err != nil {
-		return "", err
-	}
-	stored := map[string]any{"mc-start": map[string]any{"tabs": tabs, "table": table}}
-	for _, l := range e.lessons() {
-		if page, err := e.lesson(l.Name); err == nil { // The engine reports an invalid lesson when a reader opens it.
-			stored["mc-lesson-"+strings.ToLower(l.Name)] = page
-		}
-	}
-	var elements strings.Builder
-	for _, id := range slices.Sorted(maps.Keys(stored)) {
-		text, err := json.Marshal(stored[id]) // The encoder escapes "<", so the text cannot end its element.
+// storedAnswers returns the element with the answers that an exported page gives without its engine:
+// the start page, the catalog and the lessons. The key of an answer is its operation and its lesson.
+func (e *Engine) storedAnswers() (string, error) {
+	answers := map[string]any{}
+	for _, op := range []Op{askStart, askTable, AskHome} {
+		answer, err := e.Answer(context.Background(), Question{Op: op}, nil)
 		if err != nil {
 			return "", err
 		}
-		fmt.Fprintf(&elements, `<script type="application/json" id="%s">%s</script>`+"\n", html.EscapeString(id), text)
+		answers[string(op)] = answer
 	}
-	return elements.String(), nil
+	for _, l := range e.lessons() {
+		if page, err := e.lesson(l.Name); err == nil { // The engine reports an invalid lesson when a reader opens it.
+			answers[string(AskLesson)+" "+strings.ToLower(l.Name)] = page
+		}
+	}
+	text, err := json.Marshal(answers)
+	if err != nil {
+		return "", err
+	}
+	return compressedElement("mc-answers", text), nil
 }
 
-// withStart adds an element to the end of the page.
-func withStart(page, element string) string {
-	return strings.Replace(page, "</body>", element+"</body>", 1)
+// compressed returns data in the gzip format.
+func compressed(data []byte) []byte {
+	var out bytes.Buffer
+	w, _ := gzip.NewWriterLevel(&out, gzip.BestCompression) // The level is valid, and a buffer accepts every write.
+	_, _ = w.Write(data)
+	_ = w.Close()
+	return out.Bytes()
+}
+
+// compressedElement returns an HTML element that holds compressed data. The module exported.js reads it.
+func compressedElement(id string, data []byte) string {
+	return `<script type="text/plain" id="` + id + `">` + base64.StdEncoding.EncodeToString(compressed(data)) + "</script>\n"
+}
+
+// withElements adds elements to the end of the page.
+func withElements(page, elements string) string {
+	return strings.Replace(page, "</body>", elements+"</body>", 1)
 }
 
 // sealed adds a checksum to a file of the site, so that a later export can tell whether the user edited it.
@@ -74,7 +88,7 @@ func sealed(name string, text []byte) []byte {
 	return []byte(ownfile.Seal(strings.TrimSuffix(string(text), "\n")+"\n", comment, ""))
 }
 
-func write(path string, engine, loader []byte, start string) error {
+func write(path string, engine, loader []byte, answers string) error {
 	if err := os.MkdirAll(path, 0o777); err != nil {
 		return err
 	}
@@ -89,7 +103,7 @@ func write(path string, engine, loader []byte, start string) error {
 			return err
 		}
 		if name == "index.html" {
-			text = []byte(withStart(string(text), start))
+			text = []byte(withElements(string(text), answers))
 		}
 		return files.WriteBytes(filepath.Join(path, filepath.FromSlash(name)), sealed(name, text))
 	})
@@ -99,7 +113,7 @@ func write(path string, engine, loader []byte, start string) error {
 	if err := files.WriteBytes(filepath.Join(path, "wasm_exec.js"), sealed("wasm_exec.js", loader)); err != nil {
 		return err
 	}
-	if err := files.WriteBytes(filepath.Join(path, "mc.wasm"), engine); err != nil {
+	if err := files.WriteBytes(filepath.Join(path, EngineFile), compressed(engine)); err != nil {
 		return err
 	}
 	return files.Commit()

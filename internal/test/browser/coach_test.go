@@ -196,7 +196,7 @@ func TestSearchDoesNotBlockClicks(t *testing.T) {
 func TestLessonBeforeEngine(t *testing.T) {
 	files := http.FileServer(http.Dir(filepath.Join(made(t), "site")))
 	h := serve(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if r.URL.Path == "/mc.wasm" {
+		if r.URL.Path == enginePath {
 			<-r.Context().Done()
 			return
 		}

@@ -25,6 +25,9 @@
 //   - data-variable, data-change, data-watch, data-processes: a variable of a TLA+ module, a
 //     part that the step changed, a watched expression, and the table of processes
 //   - data-reloaded: the notice after an edit of the module
+//   - data-changed-steps: the notice about the steps that no longer have their recorded outcomes
+//   - data-engine-notice: the download of the engine (loading or failed)
+//   - data-start-advice: the text of a page whose scripts have not started
 //   - data-cycle: the notice about a liveness counterexample, with the first step of its cycle
 //   - data-picture, data-state, data-gone: a cluster picture, the state of a record, such as
 //     committed or lost, and a record that its replica no longer has

@@ -299,7 +299,7 @@ func TestPictureBeforeEngine(t *testing.T) {
 			_, _ = w.Write(whole[:engine])
 			_ = http.NewResponseController(w).Flush()
 			<-release
-		case "/mc.wasm":
+		case enginePath:
 			<-release
 		default:
 			files.ServeHTTP(w, r)
@@ -320,6 +320,6 @@ func TestPictureBeforeEngine(t *testing.T) {
 		p.onStep(1)
 		p.wantText("[data-cell]", "r1")
 		p.wantText("[data-modes]", "fails in")
-		p.wantText("main", "Loading the catalog")
+		p.wantText(`[data-group="Lessons"]`, "The last replica standing")
 	}
 }

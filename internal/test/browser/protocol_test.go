@@ -35,7 +35,10 @@ self.mcReady = () => {
 self.onmessage = ({ data }) => serve(data);
 const go = new Go();
 go.argv = ["mc", "explore", "--worker"];
-WebAssembly.instantiateStreaming(fetch("mc.wasm"), go.importObject).then(({ instance }) => go.run(instance));`
+fetch("engine.bin")
+  .then((response) => new Response(response.body.pipeThrough(new DecompressionStream("gzip"))).arrayBuffer())
+  .then((bytes) => WebAssembly.instantiate(bytes, go.importObject))
+  .then(({ instance }) => go.run(instance));`
 
 // question is one request to the engine; the fields are those of the protocol.
 type question struct {

@@ -60,7 +60,7 @@ func TestLossByHand(t *testing.T) {
 		}
 		p.whole("loss-by-hand")
 		if h.asked != nil {
-			if n := h.times("/mc.wasm"); n != 1 {
+			if n := h.times(enginePath); n != 1 {
 				t.Errorf("the engine was fetched %d times", n)
 			}
 		}

@@ -7,7 +7,7 @@ const picSigns = { committed: '✓', deleted: '✕', truncated: '✕', lost: '�
 const picTooltips = new Map([
   ['ISR', 'in-sync replica: the leader waits for this replica before it commits a record'],
   ['ELR', 'eligible leader replica: the controller may elect this replica although it is not in the ISR'],
-  ['last known', 'last known leader: the controller elects this replica if both the ISR and the ELR are empty'],
+  ['last known', 'last known leader: if both the ISR and the ELR are empty, the controller elects this replica, except under balanced recovery'],
   ['fenced', 'the controller has taken this replica out of service, and does not elect it'],
 ]);
 // The parser supplies the SVG namespace, so that an exported page contains no URL.

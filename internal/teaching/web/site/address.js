@@ -3,7 +3,7 @@
 
 // emptyState is a screen without anything chosen.
 export function emptyState(screen) {
-  return { screen, place: {}, steps: [], trace: [], at: 0, watch: [], blanks: [], change: {}, cluster: { settings: {} } };
+  return { screen, place: {}, steps: [], trace: [], outcomes: [], at: 0, watch: [], blanks: [], change: {}, cluster: { settings: {} } };
 }
 
 const screens = ['start', 'play', 'run', 'worlds', 'cluster', 'lesson'];
@@ -18,6 +18,7 @@ export function addressOf(state) {
     putPlace(put, state.place);
     state.steps.forEach((step) => q.append('do', step));
     if (state.screen === 'worlds' ? !state.findsStep : state.at !== state.steps.length) q.append('at', state.at);
+    put('outcomes', state.outcomes.join('.'));
     state.watch?.forEach((text) => q.append('watch', text));
   }
   if (state.screen === 'worlds') {
@@ -81,6 +82,7 @@ export function stateOf(hash) {
     else if (key === 'blank') state.blanks.push(value);
     else if (key === 'yaml') state.yaml = value;
     else if (key === 'trace') state.trace.push(value);
+    else if (key === 'outcomes') state.outcomes = value.split('.');
     else if (key === 'watch') state.watch.push(value);
     else if (key === 'without') (state.place.without ||= []).push(value);
     else if (['init', 'asked', 'lasso'].includes(key)) readJSON(state.place, key, value);
@@ -131,6 +133,22 @@ export function namesModel(place) {
 export function comparisonOf(state) {
   if (state.screen === 'worlds') return state;
   return { ...state, screen: 'worlds', findsStep: state.at === 0 || state.at === state.steps.length, at: state.at || state.steps.length };
+}
+
+/**
+ * @param {{place: object, steps?: string[], outcomes?: string[], at: number}} opening the type Opening of package web
+ * @returns {object} the screen "Step by step" with that trace
+ */
+export function runOfOpening({ place, steps = [], outcomes = [], at }) {
+  return { ...emptyState('run'), place, steps, outcomes, at };
+}
+
+/**
+ * @param {{place: object, steps: string[]}} opening
+ * @returns {object} the screen that plays that counterexample
+ */
+export function playOfOpening({ place, steps }) {
+  return { ...emptyState('play'), place, trace: steps };
 }
 
 // placeKey tells places apart.

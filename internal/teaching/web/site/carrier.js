@@ -1,27 +1,11 @@
 // Carriers bring questions to the engine: ask(question, onProgress) is a promise of the
 // answer with cancel(). A cancelled one fails with an error that has cancelled set.
+import { loadEngine, storedAnswers, workerAddress } from './exported.js';
 import { afterPress } from './press.js';
 
-// workerAddress is where the code of the engine's workers is. A page in one file has it,
-// and the engine, in itself.
-export function workerAddress() {
-  return globalThis.mcOneFile ? globalThis.mcOneFile.worker() : 'worker.js';
-}
-
-// engineCode is the engine as a compiled module.
-export async function engineCode() {
-  if (globalThis.mcOneFile) return globalThis.mcOneFile.engine();
-  const answer = await fetch('mc.wasm');
-  if (!answer.ok)
-    throw new Error(
-      `cannot load mc.wasm (HTTP ${answer.status}); export the explorer again with mc explore -o`,
-    );
-  return WebAssembly.compile(await answer.arrayBuffer());
-}
-
 // openCarrier is the carrier that the page names. It delivers no answer during a click.
-export function openCarrier() {
-  const carrier = document.documentElement.dataset.engine === 'server' ? serverCarrier() : workerCarrier();
+export async function openCarrier() {
+  const carrier = document.documentElement.dataset.engine === 'server' ? serverCarrier() : workerCarrier(await storedAnswers());
   return {
     ask(question, onProgress) {
       const request = carrier.ask(question, onProgress);
@@ -87,7 +71,7 @@ function askServer(question, onProgress) {
 
 // searches are the questions that keep an engine busy. They have a worker of their own, so
 // that a click is answered meanwhile.
-const searches = ['seek', 'check', 'assess', 'home', 'example', 'fix'];
+const searches = ['seek', 'check', 'assess', 'example', 'fix'];
 
 /**
  * roleOfQuestion names the worker for a question. The page starts and cancels the search for a fix
@@ -97,71 +81,68 @@ const searches = ['seek', 'check', 'assess', 'home', 'example', 'fix'];
  */
 function roleOfQuestion({ op, brief }) {
   if (op === 'explain' && !brief) return 'fix';
-  if (op === 'coach' || op === 'grade') return 'coach'; // An exercise must not wait for the catalog.
+  if (op === 'coach' || op === 'grade') return 'coach'; // An exercise must not wait for another search.
   return searches.includes(op) ? 'search' : 'clicks';
 }
 
-// workerCarrier asks engines that run in workers of the page.
-function workerCarrier() {
+// workerCarrier asks engines that run in workers of the page. It loads them for the first
+// question that has no stored answer.
+function workerCarrier(storedAnswerTo) {
   let code;
-  const compiled = () => (code ||= engineCode());
-  const engines = { clicks: null, search: null, fix: null, coach: null };
-  compiled().then(
-    () => (engines.clicks ||= engineWorker(compiled)),
-    () => {},
-  );
+  const engines = {};
   return {
     ask(question, onProgress) {
+      const stored = storedAnswerTo(question);
+      if (stored) return Object.assign(Promise.resolve(stored), { cancel() {} });
       const role = roleOfQuestion(question);
-      const engine = (engines[role] ||= engineWorker(compiled));
-      const promise = engine.ask(question, onProgress);
-      if (role === 'clicks') return Object.assign(promise, { cancel() {} });
-      promise.cancel = () => {
-        // a busy engine cannot hear: it is ended
-        if (engines[role] === engine) engines[role] = role === 'search' ? engineWorker(compiled) : null;
-        engine.end();
-      };
-      return promise;
+      if (!engines[role] || engines[role].hasEnded) engines[role] = engineWorker((code ||= loadEngine()));
+      const engine = engines[role];
+      const cancel = role === 'clicks' ? () => {} : engine.cancel; // A busy engine reads no message, so it must end.
+      return Object.assign(engine.ask(question, onProgress), { cancel });
     },
   };
 }
 
-// engineWorker is one engine in a worker.
-function engineWorker(compiled) {
-  const worker = new Worker(workerAddress());
+// engineWorker is one engine in a worker, which starts when the promise code has its module.
+function engineWorker(code) {
   const waiting = new Map();
   let last = 0;
-  const fail = (error) => {
+  let worker = null;
+  const engine = { hasEnded: false, ask, cancel: () => end(cancelledError()) };
+  const started = code.then((module) => {
+    if (engine.hasEnded) return;
+    worker = new Worker(workerAddress());
+    worker.onerror = (e) => stopped(e.message || 'its worker did not load');
+    worker.onmessage = ({ data }) => (data.stopped ? stopped(data.stopped) : receive(data));
+    worker.postMessage({ module });
+  });
+  function end(error) {
+    engine.hasEnded = true;
+    worker?.terminate();
     for (const { reject } of waiting.values()) reject(error);
     waiting.clear();
-  };
-  worker.onerror = (e) =>
-    fail(new Error(`the model checker stopped: ${e.message || 'its worker cannot be loaded'}; reload this page`));
-  worker.onmessage = ({ data }) => {
-    const one = waiting.get(data.id);
-    if (data.stopped) return fail(new Error(`the model checker stopped: ${data.stopped}; reload this page`));
-    if (!one) return undefined;
+  }
+  function stopped(reason) {
+    end(new Error(`the model checker stopped: ${reason}; try again`));
+  }
+  function receive({ id, line }) {
+    const one = waiting.get(id);
+    if (!one) return;
     try {
-      const answer = hear(data.line, one.onProgress);
-      if (answer === undefined) return undefined;
+      const answer = hear(line, one.onProgress);
+      if (answer === undefined) return;
       one.resolve(answer);
     } catch (e) {
       one.reject(e);
     }
-    return waiting.delete(data.id);
-  };
-  compiled().then((module) => worker.postMessage({ module }), fail);
-  return {
-    ask(question, onProgress) {
-      return new Promise((resolve, reject) => {
-        const id = ++last;
-        waiting.set(id, { resolve, reject, onProgress });
-        compiled().then(() => worker.postMessage({ id, text: JSON.stringify(question) }), reject);
-      });
-    },
-    end() {
-      worker.terminate();
-      fail(cancelledError());
-    },
-  };
+    waiting.delete(id);
+  }
+  function ask(question, onProgress) {
+    return new Promise((resolve, reject) => {
+      const id = ++last;
+      waiting.set(id, { resolve, reject, onProgress });
+      started.then(() => worker?.postMessage({ id, text: JSON.stringify(question) }), reject);
+    });
+  }
+  return engine;
 }

@@ -17,8 +17,10 @@ function cannotLag(name, choices, nodes) {
 }
 
 // chooserOf returns the bar, which is hidden until open(name, possible, nodes) lists the steps
-// of a node. Without possible, the bar says that it is waiting.
-export function chooserOf(take, closed) {
+// of a node. Without possible, the bar says that it is waiting. The title of a step describes one version,
+// so the caller names that version if the screen shows two.
+export function chooserOf(take, closed, version) {
+  const tooltip = ({ title }) => sentence(version ? `${version}: ${title}` : title);
   const root = el('div', { class: 'chooser', role: 'group', 'data-chooser': true, hidden: true, tabindex: '-1' });
   let opener = null;
   const close = () => {
@@ -30,7 +32,7 @@ export function chooserOf(take, closed) {
   };
   root.addEventListener('keydown', (e) => e.key === 'Escape' && close());
   const button = (choice, text, kind) =>
-    action('choose', { class: kind, 'data-name': choice.name, title: sentence(choice.title), onclick: singleClick(() => (close(), take(choice.name))) }, text);
+    action('choose', { class: kind, 'data-name': choice.name, title: tooltip(choice), onclick: singleClick(() => (close(), take(choice.name))) }, text);
   function buttonsOf(name, possible, nodes) {
     const own = possible.filter((c) => subjectOfChoice(c, nodes) === name);
     const faults = [...faultLabels].flatMap(([rule, text]) => own.filter((c) => c.rule === rule).slice(0, 1).map((c) => ({ c, text })));

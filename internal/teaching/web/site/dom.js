@@ -111,11 +111,6 @@ export function weight(impact, lost) {
   return !impact || (lost || []).includes(impact) ? 'bad' : 'warn';
 }
 
-// storedInPage returns the data that an exported page carries under an ID, or null.
-export function storedInPage(id) {
-  return JSON.parse(document.getElementById(id)?.textContent ?? 'null');
-}
-
 // download gives the reader a file.
 export function download(name, type, text) {
   const address = URL.createObjectURL(new Blob([text], { type }));

@@ -1,11 +1,12 @@
 // The explanation of a counterexample: the violation, the cause and the fix. The engine words them.
+import { addressOf, playOfOpening } from './address.js';
 import { action, el, sentence, show } from './dom.js';
 
 /**
  * Account is the type account of package explore.
  * @typedef {{violated?: string, guarantee?: string, status?: string, length: number, witness?: string, loop?: string[],
  *   marks?: Object<number, string[]>, causeStep?: number, cause?: string, disallowed?: {text?: string},
- *   fix?: string[], fixPending?: boolean}} Account
+ *   fix?: string[], fixPending?: boolean, remaining?: object}} Account
  */
 
 /**
@@ -37,11 +38,20 @@ function paragraphsOfAccount(account, jump) {
 }
 
 /**
+ * remainingLink leads to the other counterexample of a version that passes the steps on screen.
+ * @param {{remaining?: object}} answer
+ * @returns {?HTMLElement}
+ */
+export function remainingLink({ remaining }) {
+  return remaining ? el('a', { href: addressOf(playOfOpening(remaining)), 'data-action': 'remaining' }, 'Play the counterexample that remains') : null;
+}
+
+/**
  * @param {Account} account
  * @returns {?HTMLElement}
  */
-function fixOfAccount({ violated, fix, fixPending }) {
-  if (fix) return el('p', { 'data-fix': 'named' }, fix.join(' '));
+function fixOfAccount({ violated, fix, fixPending, remaining }) {
+  if (fix) return el('p', { 'data-fix': 'named' }, fix.join(' '), ' ', remainingLink({ remaining }));
   if (fixPending) return el('p', { 'data-fix': 'pending' }, 'mc is testing possible fixes …');
   return violated ? el('p', { 'data-fix': 'none' }, 'mc names no fix for this counterexample.') : null;
 }

@@ -1,6 +1,6 @@
 // The lesson screen: an introduction, one page per scene and per exercise, and a summary.
 // Within a scene, Next and Previous move the picture and its text by one step.
-import { action, el, prose, show, singleClick, storedInPage } from './dom.js';
+import { action, copyLinkButton, el, prose, show, singleClick } from './dom.js';
 import { addressOf, emptyState } from './address.js';
 import { regradeSolution } from './answer.js';
 import { exercisePage } from './exercise.js';
@@ -21,10 +21,7 @@ export function lessonScreen(app) {
     page?.stop?.();
     page = null;
   };
-  function draw(state, lesson) {
-    const pages = pagesOf(app, state, lesson);
-    const named = pages.findIndex((p) => p.number === (state.page || 0));
-    const at = named < 0 ? pages.length - 1 : named;
+  function draw(state, lesson, pages, at) {
     const { first = 0, last = 0 } = pages[at];
     const step = Math.max(first, Math.min(state.step ?? last, last));
     const key = `${state.lesson} ${at}`;
@@ -32,7 +29,8 @@ export function lessonScreen(app) {
       close();
       page = { ...pages[at].open(), key };
       const title = el('h2', { id: 'heading-lesson', tabindex: '-1' }, pages[at].title);
-      show(body, [el('section', { class: 'card', 'data-page': pages[at].number }, title, page.root)], '#heading-lesson');
+      const top = el('div', { class: 'lesson-title' }, title, !pages[at].exercise && copyLinkButton()); // An exercise has its own button.
+      show(body, [el('section', { class: 'card', 'data-page': pages[at].number }, top, page.root)], '#heading-lesson');
       window.scrollTo(0, 0);
     }
     page.step?.(step, state);
@@ -49,10 +47,12 @@ export function lessonScreen(app) {
       if (page?.readsAddress) close(); // The address no longer holds its answer.
       app.busy(true);
       try {
-        const lesson = await (loaded.get(state.lesson) || storedInPage(`mc-lesson-${state.lesson?.toLowerCase()}`) || app.ask({ op: 'lesson', lesson: state.lesson }));
-        if (!loaded.has(state.lesson)) await Promise.all((lesson.exercises || []).map((exercise) => regradeSolution(app, exercise)));
+        const lesson = loaded.get(state.lesson) || (await app.ask({ op: 'lesson', lesson: state.lesson }));
         loaded.set(state.lesson, lesson);
-        if (mine === turn) draw(state, lesson);
+        const pages = pagesOf(app, state, lesson);
+        const at = indexOfPage(pages, state);
+        if (pages[at].showsSolutions) await regradeSolutions(app, lesson);
+        if (mine === turn) draw(state, lesson, pages, at);
       } catch (e) {
         if (mine !== turn) return;
         close();
@@ -78,6 +78,19 @@ export function lessonScreen(app) {
   };
 }
 
+// indexOfPage returns the page that an address names, or else the last page.
+function indexOfPage(pages, state) {
+  const named = pages.findIndex((p) => p.number === (state.page || 0));
+  return named < 0 ? pages.length - 1 : named;
+}
+
+// regradeSolutions grades the stored solutions of a lesson once. It may load the engine, so only a page that shows them waits for it.
+function regradeSolutions(app, lesson) {
+  const grades = (app.kept.regraded ||= new Map());
+  if (!grades.has(lesson)) grades.set(lesson, Promise.all((lesson.exercises || []).map((exercise) => regradeSolution(app, exercise))));
+  return grades.get(lesson);
+}
+
 // pagesOf lists the pages. A scene's page shows the steps from first to last.
 // Links name a page by its number, which a closing scene or one with its own number does not shift.
 function pagesOf(app, state, lesson) {
@@ -95,8 +108,8 @@ function pagesOf(app, state, lesson) {
   return [
     { title: 'Introduction', open: () => introduction(app, state, lesson) },
     ...scenes.map(scene),
-    ...exercises.map((x, i) => ({ title: `Exercise ${i + 1}. ${x.title}`, exercise: x, open: () => exercisePage(app, x) })),
-    { title: 'Summary', open: () => summaryPage(app, state, exercises, closing) },
+    ...exercises.map((x, i) => ({ title: `Exercise ${i + 1}. ${x.title}`, exercise: x, showsSolutions: true, open: () => exercisePage(app, x) })),
+    { title: 'Summary', showsSolutions: true, open: () => summaryPage(app, state, exercises, closing) },
   ].map((page) => ({ ...page, number: page.number ?? next++ }));
 }
 
@@ -174,7 +187,7 @@ function scenePage(app, scene, previous) {
     const kept = !scene.terms && previous?.sides.at(-1).frames.at(-1).picture;
     return { root: el('div', { class: 'lesson-columns' }, kept && stillPicture('The cluster after the last step', kept), el('div', {}, opening)) };
   }
-  const told = el('div', {});
+  const told = el('div', { class: 'scene-text' });
   let page = null; // the address of the scene's step; null while the scene draws that step
   const located = (fork, steps) => {
     told.hidden = theater.forked;
@@ -190,7 +203,7 @@ function scenePage(app, scene, previous) {
     );
   let opened = false;
   return {
-    root: el('div', { class: scene.other ? 'lesson-rows' : 'lesson-columns' }, theater.root, el('div', {}, opening, told)),
+    root: el('div', { class: `lesson-scene ${scene.other ? 'lesson-rows' : 'lesson-columns'}` }, theater.root, el('div', { class: 'scene-text' }, opening, told)),
     stop: theater.stop,
     player: () => theater.forked && theater.player,
     step(at, state) {

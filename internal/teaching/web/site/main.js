@@ -1,6 +1,6 @@
 // Which screen is shown: the one that the address names.
-import { action, announce, el, show, storedInPage } from './dom.js';
-import { addressOf, comparisonOf, emptyState, namesModel, placeKey, stateOf } from './address.js';
+import { action, announce, el, show } from './dom.js';
+import { addressOf, comparisonOf, emptyState, namesModel, placeKey, playOfOpening, runOfOpening, stateOf } from './address.js';
 import { openCarrier } from './carrier.js';
 import { startScreen } from './start.js';
 import { exampleScreen } from './example.js';
@@ -14,11 +14,12 @@ const makers = { start: startScreen, play: exampleScreen, run: runScreen, worlds
 // begin shows the first screen.
 export async function begin() {
   const main = document.getElementById('screen');
-  const app = { carrier: openCarrier(), state: emptyState('start'), home: null, kept: {}, go, ask, busy };
+  main.querySelector('[data-start-advice]').remove();
+  theme(localStorageOr(''));
+  const app = { carrier: await openCarrier(), state: emptyState('start'), home: null, kept: {}, go, ask, busy };
   app.redrawBar = () => bar(app);
   let shown = null;
   let waits = 0;
-  theme(localStorageOr(''));
 
   function busy(on) {
     waits += on ? 1 : -1;
@@ -61,26 +62,22 @@ export async function begin() {
     main.focus();
   });
   document.addEventListener('keydown', (e) => shown && shown.key && !typing(e.target) && shown.key(e));
-  // An exported page carries the pictures of its start page, and has no trace to open.
-  const stored = storedInPage('mc-start');
-  const first = stateOf(location.hash).screen;
   app.home = { specs: [], models: [], formats: [], cluster: false, pending: true };
-  if (stored) ({ tabs: app.tabs, table: app.table } = stored);
-  const early = ['play', 'run', 'worlds', 'lesson'].includes(first) || (first === 'start' && app.tabs?.length > 0);
-  const blocks = !early || first === 'start';
+  const needsCatalog = (screen) => ['start', 'cluster'].includes(screen);
+  const early = !needsCatalog(stateOf(location.hash).screen);
   if (early) route();
-  if (blocks) busy(true);
+  else busy(true);
   try {
-    [app.home, app.tabs, app.table] = await Promise.all([homeOf(app), app.tabs || app.carrier.ask({ op: 'start' }), app.table || app.carrier.ask({ op: 'table' })]);
+    [app.home, app.tabs, app.table] = await Promise.all(['home', 'start', 'table'].map((op) => app.carrier.ask({ op })));
   } catch (e) {
     const error = el('p', { class: 'error', 'data-error': true }, e.message);
     if (!early) main.replaceChildren(error);
     else if (shown.name === 'start') main.append(error);
     return;
   } finally {
-    if (blocks) busy(false);
+    if (!early) busy(false);
   }
-  if (early && shown.name !== 'cluster' && (stored || shown.name !== 'start')) {
+  if (early && !needsCatalog(shown.name)) {
     bar(app);
     shown.home?.();
     return;
@@ -88,28 +85,8 @@ export async function begin() {
   shown?.leave(); // It was drawn without the catalog.
   shown = null;
   const open = app.home.open;
-  if (open && !location.hash) {
-    const screen = open.plays ? { ...emptyState('play'), trace: open.steps } : runOfOpening(open);
-    history.replaceState(null, '', addressOf({ ...screen, place: open.place }));
-  }
+  if (open && !location.hash) history.replaceState(null, '', addressOf(open.plays ? playOfOpening(open) : runOfOpening(open)));
   route();
-}
-
-// runOfOpening returns the trace screen of what the explorer was started with.
-function runOfOpening({ place, steps = [], at }) {
-  return { ...emptyState('run'), place, steps, at };
-}
-
-// homeOf is what there is to explore; a search that is cancelled may take the engine that
-// was asked with it.
-async function homeOf(app) {
-  for (;;) {
-    try {
-      return await app.carrier.ask({ op: 'home' });
-    } catch (e) {
-      if (!e.cancelled) throw e;
-    }
-  }
 }
 
 // typing reports whether a key belongs to a field.

@@ -5,6 +5,7 @@ import { addressOf, comparisonOf, placeKey, withSet } from './address.js';
 import { branch, learn, newTree, pathOf, prune, startTitle, stepsOf, unknownFrom } from './course.js';
 import { chooserOf } from './chooser.js';
 import { explanationOf } from './explanation.js';
+import { changedNotice, changedSteps, relocatedState, withOutcomes } from './outcomes.js';
 import { pictureOf } from './picture.js';
 import { afterPress } from './press.js';
 import { playerOf, prefersStill, scrolledPast } from './player.js';
@@ -35,8 +36,10 @@ export function runScreen(app) {
   parts(s);
   const narrow = matchMedia('(max-width: 1100px)');
   const arrange = () => {
-    if (narrow.matches) s.glance.root.before(s.searches.root, s.tray.root);
-    else s.right.prepend(s.searches.root, s.tray.root);
+    if (!narrow.matches) return s.right.prepend(s.searches.root, s.tray.root);
+    // The explanation grows when its fix arrives, which must not move the buttons of the search.
+    (s.setting?.module ? s.scene : s.alert).after(s.searches.root);
+    s.glance.root.before(s.tray.root);
   };
   narrow.addEventListener('change', arrange);
   arrange();
@@ -67,9 +70,10 @@ export function runScreen(app) {
 
 // parts makes the empty screen.
 function parts(s) {
-  const goTo = (steps, at, changes) => {
+  const goTo = (steps, at, place = s.state.place) => {
+    const isSameTrace = steps === s.state.steps && place === s.state.place;
     s.player.pause();
-    s.app.go({ ...s.state, place: { ...s.state.place, ...changes }, steps, at });
+    s.app.go({ ...s.state, place, steps, at, outcomes: isSameTrace ? s.state.outcomes : [] });
   };
   s.go = goTo;
   s.take = (name) => {
@@ -105,15 +109,18 @@ function parts(s) {
     (name, value) => s.app.go({ ...s.state, place: withSet(s.state.place, name, value) }),
     () => resetConstants(s),
   );
-  s.searches = searchesOf(
-    s.app,
-    (...where) => {
+  s.searches = searchesOf(s.app, {
+    take(...where) {
       goTo(...where);
       revealPicture(s);
     },
-    () => ({ place: s.place, steps: stepsOf(s.node), setting: s.setting }),
-    (steps) => playFound(s, steps),
-  );
+    step(...where) {
+      s.searchTop = s.searches.root.getBoundingClientRect().top;
+      goTo(...where);
+    },
+    here: () => ({ place: s.place, steps: stepsOf(s.node), setting: s.setting }),
+    found: (steps, place) => playFound(s, steps, place),
+  });
   s.scene = el('section', { class: 'card scene', 'aria-label': 'Current state' }, s.told, s.stage, s.chooser.root, s.player.root, s.words);
   s.right = el('div', { class: 'right' }, s.tray.root, s.rules.root);
   s.module = moduleViewOf(s);
@@ -141,11 +148,13 @@ function parts(s) {
 }
 
 // update shows a state: at once if everything about it is known.
-async function update(s, state) {
+async function update(s, asked) {
   const turn = ++s.turn;
-  s.state = state;
+  s.state = asked;
   s.app.busy(true); // until it is drawn
   try {
+    const state = await relocatedState(s.app, asked);
+    if (turn !== s.turn) return;
     s.key = placeKey(state.place);
     const setting = s.app.kept.settings.get(s.key) || (await s.app.ask({ op: 'place', brief: true, place: state.place }));
     s.app.kept.settings.set(s.key, setting);
@@ -154,6 +163,8 @@ async function update(s, state) {
     await afterPress(); // A click on a button can change a constant, because the field loses the focus.
     if (turn !== s.turn) return;
     Object.assign(s, found, { setting, place: state.place });
+    if (setting.module) replaceState(s, withOutcomes(s.app, state, lastNode(s, state)));
+    if (s.reloaded === asked) s.reloaded = s.state;
     render(s);
   } catch (e) {
     if (turn === s.turn) refusedPlace(s, e);
@@ -164,37 +175,42 @@ async function update(s, state) {
   }
 }
 
+// replaceState corrects the address without adding an entry to the history.
+function replaceState(s, state) {
+  s.state = s.app.state = state;
+  history.replaceState(null, '', addressOf(state));
+  s.app.redrawBar();
+}
+
+// lastNode returns the node at which the trace of a state ends or stops.
+function lastNode(s, state) {
+  return s.halt ? s.node : branch(s.tree, state.steps);
+}
+
 // reload forgets what it knows of an edited module, and replays the trace as far as it can.
 async function reload(s) {
   s.app.kept.trees.clear();
   s.app.kept.settings.clear();
+  s.app.kept.located = null;
   s.searches.clear();
   s.explanation.set(null);
-  s.lost = await lostChoices(s);
+  s.lost = await lostConstants(s);
   const { place } = s.state;
   const set = Object.fromEntries(Object.entries(place.set || {}).filter(([name]) => !s.lost.constants.includes(name)));
-  s.state = { ...s.state, place: { ...place, set, start: s.lost.start ? 0 : place.start } };
-  s.app.state = s.state;
-  history.replaceState(null, '', addressOf(s.state));
+  replaceState(s, { ...s.state, place: { ...place, set } });
   s.reloaded = s.state;
   await update(s, s.state);
 }
 
 /**
- * lostChoices returns the reader's choices that the edited module lacks, and whether the module is valid without any of them.
+ * lostConstants returns the reader's constants that the edited module lacks, and whether the module is valid without any of them.
  * @param {object} s
- * @returns {Promise<{isValid: boolean, constants: string[], start: boolean}>}
+ * @returns {Promise<{isValid: boolean, constants: string[]}>}
  */
-async function lostChoices({ app, state: { place } }) {
-  const describe = (set) => app.ask({ op: 'place', brief: true, place: { ...place, set, start: 0 } }).catch(() => null);
-  const plain = await describe({});
-  const [kept, constants] = [{}, []];
-  for (const [name, value] of Object.entries(place.set || {})) {
-    if (!plain || plain.constants.some((c) => c.name === name)) kept[name] = value;
-    else constants.push(name);
-  }
-  const start = Boolean(place.start) && (await describe(kept))?.starts <= place.start;
-  return { isValid: Boolean(plain), constants, start };
+async function lostConstants({ app, state: { place } }) {
+  const plain = await app.ask({ op: 'place', brief: true, place: { ...place, set: {}, start: 0 } }).catch(() => null);
+  const isLost = (name) => plain && !plain.constants.some((c) => c.name === name);
+  return { isValid: Boolean(plain), constants: Object.keys(place.set || {}).filter(isLost) };
 }
 
 // locate finds the node of a state in the tree of its place, and learns what is not known.
@@ -249,14 +265,16 @@ function resetConstants(s) {
 
 function render(s) {
   const { node, setting, state } = s;
-  const whole = s.halt ? node : branch(s.tree, state.steps);
+  const whole = lastNode(s, state);
+  const changed = changedSteps(state, whole);
   s.title = setting.title;
   document.title = `${setting.title} · mc`;
   show(s.head, headOf(s));
   show(s.tools, toolsOf(s), '#heading-tray');
   const halt = s.halt || (setting.module && s.ahead);
   show(s.alert, [
-    s.reloaded === state && el('p', { class: 'alert', 'data-reloaded': true, role: 'status' }, reloadedText(halt, s)),
+    s.reloaded === state && el('p', { class: 'alert', 'data-reloaded': true, role: 'status' }, reloadedText(halt || changed.length > 0, s)),
+    changed.length > 0 && changedNotice(changed),
     halt && haltOf(halt, setting),
     node.at.failure && el('div', { class: 'alert bad', role: 'alert' }, el('p', { 'data-error': true }, node.at.failure)),
     alertsOf(node.at.claims, setting),
@@ -285,6 +303,9 @@ function render(s) {
   }
   s.ruled = setting;
   s.searches.follow();
+  // The cards above the search change their height, but its button must stay under the pointer.
+  if (s.searchTop !== undefined) scrollBy(0, s.searches.root.getBoundingClientRect().top - s.searchTop);
+  s.searchTop = undefined;
   announce(node.depth ? `Step ${node.depth}: ${node.event.words || node.event.title}` : startTitle(node));
 }
 
@@ -318,9 +339,9 @@ function revealPicture(s) {
 }
 
 // playFound makes a trace that a search found the rest of the present trace, and plays it.
-function playFound(s, steps) {
+function playFound(s, steps, place) {
   if (!steps.slice(0, s.at).every((name, i) => name === s.state.steps[i]) || steps.length < s.at) return;
-  s.go(steps, s.at);
+  s.go(steps, s.at, place);
   if (!s.node.event.picture) return;
   s.player.set(s.at, steps.length);
   revealPicture(s);
@@ -344,11 +365,10 @@ function layOut(s, isModule) {
   }
 }
 
-function reloadedText(halt, { state, lost }) {
+function reloadedText(isOtherRun, { state, lost }) {
   if (lost.constants.length > 0) return `The module changed and no longer has ${lost.constants.join(' or ')}, so your value for it no longer applies.`;
-  if (lost.start) return 'The module changed and no longer has the selected initial state, so the trace starts in the first one.';
-  if (halt || !state.steps.length) return 'The module changed and was reloaded.';
-  return 'The module changed and was reloaded. Every step of the trace is still enabled.';
+  if (isOtherRun || !state.steps.length) return 'The module changed and was reloaded.';
+  return 'The module changed and was reloaded. Every step of the trace is still enabled and has the same outcome.';
 }
 
 function headOf(s) {
@@ -408,7 +428,7 @@ function startChooser(s) {
       min: 1,
       max: s.setting.starts,
       value: (s.state.place.start || 0) + 1,
-      onchange: (e) => e.target.reportValidity() && s.go([], 0, { start: e.target.valueAsNumber - 1 }),
+      onchange: (e) => e.target.reportValidity() && s.go([], 0, { ...s.state.place, start: e.target.valueAsNumber - 1 }),
     }),
     ` of ${number(s.setting.starts)}`,
   );
@@ -477,11 +497,11 @@ function seek(s, properties) {
   const question = { op: 'seek', place: s.place, steps: stepsOf(s.node) };
   if (properties) question.properties = properties;
   else question.impacts = s.setting.lost;
-  s.searches.start(question, properties ? `Shortest trace for ${properties.join(', ')}` : `Shortest trace to ${searchTarget(s.setting)}`);
+  s.searches.start(question, properties ? `Trace for ${properties.join(', ')}` : `Trace to ${searchTarget(s.setting)}`);
 }
 
 function check(s) {
-  s.searches.start({ op: 'check', place: s.place }, 'Check of all reachable states');
+  s.searches.start({ op: 'check', place: s.place }, 'Check of all states');
 }
 
 function saveMenu(s) {

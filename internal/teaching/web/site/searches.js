@@ -27,17 +27,21 @@ function appliesTo({ op, from, answer }, now) {
 /**
  * searchesOf returns an empty panel. Its start(question, title) runs a search, and its follow() shows the result for a new position.
  * @param {object} app
- * @param {function(string[], number, object=): void} take goes to a step of a trace, optionally with changes of the place
- * @param {function(): Position} here
- * @param {function(string[]): void} found receives a new trace that starts at the current position
+ * @param {object} screen
+ * @param {function(string[], number, object=): void} screen.take goes to a step of a trace, optionally at another place
+ * @param {function(string[], number, object=): void} screen.step is take, but keeps the panel at its position in the window
+ * @param {function(): Position} screen.here
+ * @param {function(string[], object=): void} screen.found receives a new trace that starts at the current position, and its place if that differs
  */
-export function searchesOf(app, take, here, found) {
+export function searchesOf(app, screen) {
+  const { take, here, found } = screen;
   const body = el('div', {});
   const root = card('search', 'Search', { hidden: true }, body);
   let results = (app.kept.searches ||= []); // the latest first
   let running = null;
 
-  const isOfModel = (search) => modelKey(search.from) === modelKey(here());
+  // A trace that needs other constants leads to another model, where its result stays on screen.
+  const isOfModel = ({ from, answer }) => [from.place, answer?.place].some((place) => place && modelKey({ ...from, place }) === modelKey(here()));
   const keep = (list) => (results = app.kept.searches = list);
   function draw(title, content) {
     root.hidden = false;
@@ -63,7 +67,7 @@ export function searchesOf(app, take, here, found) {
     if (running) return;
     const own = results.filter(isOfModel);
     const result = own.find((r) => appliesTo(r, here()));
-    if (result) draw(result.title, resultOf(result, here(), take, close));
+    if (result) draw(result.title, resultOf(result, here(), screen, close));
     else if (own.length > 0) draw('Search', elsewhereOf(own[0].from, take, close));
     else root.hidden = true;
   }
@@ -81,34 +85,35 @@ export function searchesOf(app, take, here, found) {
     follow();
     if (!appliesTo(search, here()) || !outcome.answer) return;
     announce(outcome.answer.says);
-    if (outcome.answer.found && outcome.answer.steps.length) found([...search.from.steps, ...outcome.answer.steps]);
+    if (outcome.answer.found && outcome.answer.steps.length) found([...search.from.steps, ...outcome.answer.steps], outcome.answer.place);
   }
   return { root, follow, start, stop, clear };
 }
 
-function resultOf(result, now, take, drop) {
+function resultOf(result, now, screen, drop) {
   const { op, answer, error, from } = result;
   if (error) return [el('p', { class: 'error', 'data-error': true }, error.cancelled ? 'The search was canceled.' : error.message), dropButton(drop)];
-  if (answer.failure) return failureOf(answer.failure, take, drop);
-  return op === 'check' ? checkedOf(answer, from.setting, take, drop) : soughtOf(answer, from, now.steps, take, drop);
+  if (answer.failure) return failureOf(answer.failure, now.place, screen.take, drop);
+  return op === 'check' ? checkedOf(answer, from.setting, screen.take, drop) : soughtOf(answer, from, now.steps, screen, drop);
 }
 
 /**
  * failureOf shows the error that has ended a search, such as a failed assertion, and offers the trace that leads to it.
  * @param {{error: string, steps: string[], start?: number}} failure
+ * @param {object} place
  * @param {function(string[], number, object=): void} take
  * @param {function(): void} drop
  * @returns {HTMLElement[]}
  */
-function failureOf({ error, steps, start }, take, drop) {
-  const onclick = () => take(steps, steps.length, { start, lasso: undefined });
+function failureOf({ error, steps, start }, place, take, drop) {
+  const onclick = () => take(steps, steps.length, { ...place, start, lasso: undefined });
   const button = action('show-failure', { class: 'primary', onclick }, `Show the ${steps.length}-step trace`);
   return [el('p', { class: 'error', 'data-error': true }, error), el('p', { class: 'buttons' }, button, dropButton(drop))];
 }
 
 // elsewhereOf leads back to the state of the last search, whose result says nothing about the current state.
 function elsewhereOf({ place, steps }, take, drop) {
-  const back = action('to-search', { onclick: () => take(steps, steps.length, { start: place.start }) }, 'Return to that state');
+  const back = action('to-search', { onclick: () => take(steps, steps.length, place) }, 'Return to that state');
   return [el('p', { class: 'dim' }, 'The last search started in another state.'), el('p', { class: 'buttons' }, back, dropButton(drop))];
 }
 
@@ -144,7 +149,7 @@ export function progressOf(cancel) {
 }
 
 // soughtOf offers a way that was found, as steps.
-function soughtOf(answer, { steps: from, setting }, now, take, drop) {
+function soughtOf(answer, { steps: from, setting }, now, { take, step }, drop) {
   if (!answer.found) {
     return [
       el('div', { 'data-sought': answer.whole || answer.constrained ? 'none' : 'limit' }, el('p', {}, answer.says), dropButton(drop)),
@@ -155,26 +160,20 @@ function soughtOf(answer, { steps: from, setting }, now, take, drop) {
   const left = answer.steps.length - taken;
   const arrived = left === 0; // The page then states the violation itself.
   const origin = taken > 0 && `The search started ${from.length ? `after step ${from.length}` : 'in the initial state'}. `;
+  const rest = taken > 0 ? `Take the remaining ${counted(left, 'step')}` : `Take all ${counted(left, 'step')}`;
+  // The button for one step comes first, so that no changing text moves it. At the end, it stays as a disabled button.
+  const buttons = answer.steps.length > 0 && [
+    action('take-one', { disabled: arrived, onclick: singleClick(() => step(full, now.length + 1, answer.place)) }, 'Take the next step'),
+    !arrived && action('take-all', { class: 'primary', onclick: () => take(full, full.length, answer.place) }, rest),
+  ];
   return [
     el(
       'div',
       { 'data-sought': 'found' },
+      el('p', { class: 'buttons' }, buttons, dropButton(drop)),
       el('p', {}, answer.impact && [chip(impactLabel(answer.impact), weight(answer.impact, setting.lost)), ' '], origin, answer.says),
       answer.witness && !arrived && el('p', { class: 'witness' }, witnessText(answer.witness, setting)),
-      answer.steps.length > 0 && [
-        el(
-          'p',
-          { class: 'buttons' },
-          !arrived && action(
-            'take-all',
-            { class: 'primary', onclick: () => take(full, full.length) },
-            left === answer.steps.length
-              ? `Take all ${counted(left, 'step')}`
-              : `Take the remaining ${counted(left, 'step')}`,
-          ),
-          !arrived && action('take-one', { onclick: singleClick(() => take(full, now.length + 1)) }, 'Take the next step'),
-          dropButton(drop),
-        ),
+      answer.steps.length > 0 &&
         el(
           'ol',
           { class: 'way' },
@@ -187,16 +186,15 @@ function soughtOf(answer, { steps: from, setting }, now, take, drop) {
             ),
           ),
         ),
-      ],
-      answer.steps.length === 0 && dropButton(drop),
     ),
   ];
 }
 
 const bad = ['violated', 'reached'];
+const verdictClasses = { violated: 'no', inconclusive: 'dim' };
 
-function traceButton({ name, steps = [], start, lasso }, take) {
-  const onclick = () => take(steps, steps.length, { start, property: name, lasso });
+function traceButton({ name, trace: { place, steps = [] } }, take) {
+  const onclick = () => take(steps, steps.length, place);
   return action('show-result', { 'data-name': name, onclick }, `Show the ${steps.length}-step trace`);
 }
 
@@ -227,13 +225,13 @@ function checkedOf(answer, setting, take, drop) {
           el(
             'li',
             { 'data-result': r.name, 'data-verdict': r.verdict },
-            el('span', { class: `state ${r.verdict === 'violated' ? 'no' : 'yes'}` }, r.verdict.replaceAll('-', ' ')),
+            el('span', { class: `state ${verdictClasses[r.verdict] ?? 'yes'}` }, r.verdict.replaceAll('-', ' ')),
             ' ',
             el('span', { class: 'name' }, propertyLabel(r.name)),
             r.clauses,
             ' ',
             bad.includes(r.verdict) && r.impact && chip(impactLabel(r.impact), weight(r.impact, setting.lost)),
-            r.hasTrace && traceButton(r, take),
+            r.trace && traceButton(r, take),
           ),
         ),
       ),

@@ -5,19 +5,13 @@ import { byPurpose, matching, stated, withoutVariants } from './catalog.js';
 import { impactLabel, publicRefs } from './labels.js';
 import { showcaseOf } from './showcase.js';
 
-// startScreen plays the main comparisons, and lists the catalog below them. The catalog may arrive later.
+// startScreen plays the main comparisons, and lists the catalog below them. If the catalog
+// has not arrived yet, the page draws this screen again when it does.
 export function startScreen(app) {
   const showcase = app.tabs?.length ? showcaseOf(app, app.tabs) : null;
-  const below = el('div', { class: 'start' }, el('p', { class: 'dim' }, 'Loading the catalog …'));
-  let catalog = null;
-  const home = () => {
-    if (!catalog && !app.home.pending) below.replaceWith((catalog = catalogOf(app, showcase ? 'h2' : 'h1')).root);
-  };
-  const root = el('div', {}, showcase?.root, below);
-  home();
+  const catalog = app.home.pending ? null : catalogOf(app, showcase ? 'h2' : 'h1');
   return {
-    root,
-    home,
+    root: el('div', {}, showcase?.root, catalog?.root ?? el('p', { class: 'start dim' }, 'Loading the catalog …')),
     title: 'Home',
     update: (state) => showcase?.open(state),
     key: (e) => showcase?.key(e),

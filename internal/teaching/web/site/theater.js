@@ -28,7 +28,7 @@ export function theaterOf(app, script, options = {}) {
   const t = { app, script, options, film: script, at: 0, fork: null, turn: 0, hasChosenChallenge: false };
   const pace = (at) => (at === 0 ? 2200 : 1500 + (markedCaption(t, at).textContent.length + (t.film.sides[0].frames[at].note?.length || 0) * 2) * 22);
   t.player = playerOf((at) => drawFilm(t, at), pace);
-  t.chooser = chooserOf((name) => takeOwnStep(t, name), () => selectNode(t, ''));
+  t.chooser = chooserOf((name) => takeOwnStep(t, name), () => selectNode(t, ''), script.sides.length > 1 && script.sides[0].title);
   t.coach = coachOf(app, {
     take: (name) => (t.player.pause(), takeOwnStep(t, name)),
     back: (at) => (t.player.pause(), playOwnSteps(t, t.film.steps.slice(0, at), t.fork)),

@@ -1,6 +1,7 @@
 // The screen "Compare versions". It plays a trace on two versions, and explains their differences.
 import { action, chip, counted, el, sentence, show } from './dom.js';
 import { changesNothing, placeKey } from './address.js';
+import { remainingLink } from './explanation.js';
 import { fieldLabel } from './labels.js';
 import { marksOf } from './story.js';
 import { behindOf } from './behind.js';
@@ -90,7 +91,7 @@ function stageComparison(s) {
     const title = at === 0 ? 'initial state' : event.title || 'this version cannot take the step';
     return { title, picture: event.picture, note: event.extra && [...event.extra, sentence(title)].join(' ') };
   };
-  const sides = [answer.left, answer.right].map((events, i) => ({ title: answer.names[i], subtitle: decidingConstants(answer, i), frames: events.map(frame) }));
+  const sides = [answer.left, answer.right].map((events, i) => ({ title: answer.labels[i], subtitle: decidingConstants(answer, i), frames: events.map(frame) }));
   const judgedAt = answer.judged < answer.left.length - 1 ? `in step ${answer.judged}` : 'at the end';
   const outcomes = answer.ends.map((end, i) => outcomeOf(end, setting, i && answer.verdict, judgedAt));
   const located = (at) => {
@@ -113,15 +114,16 @@ function stageComparison(s) {
  * @param {number} side
  * @returns {string}
  */
-function decidingConstants({ switches, change }, side) {
-  const implied = switches.filter((d) => !(d.name in (change.set || {})));
+function decidingConstants({ switches, change, names, labels }, side) {
+  const namesItsConstants = labels[side] === names[side];
+  const implied = switches.filter((d) => !(namesItsConstants && d.name in (change.set || {})));
   return implied.map((d) => `${d.name}=${side ? d.other : d.value}`).join(', ');
 }
 
 function drawWorlds(s) {
   const { answer, state } = s;
   const at = Math.min(state.at, answer.left.length - 1);
-  s.title = `${answer.names[0]} and ${answer.names[1]}`;
+  s.title = `${answer.labels[0]} and ${answer.labels[1]}`;
   document.title = `${s.title} · mc`;
   show(s.note, []);
   if (at !== s.drawn) {
@@ -147,6 +149,7 @@ function headOfWorlds(s) {
           { onclick: () => s.app.go({ ...s.state, at: answer.marked }) },
           `Go to the deciding step (step ${answer.marked})`,
         ),
+      remainingLink(answer),
     ),
     changesNothing(state.change) &&
       el('p', { class: 'offer', 'data-fix': 'none' }, 'Both sides show the same version, because mc knows no constants that fix this trace. Choose a version or a constant below.'),
@@ -184,7 +187,7 @@ function narrationOf(answer, world, at) {
   return el(
     'div',
     { class: 'card' },
-    el('h2', {}, `Step ${at} with ${answer.names[world]}`),
+    el('h2', {}, `Step ${at} with ${answer.labels[world]}`),
     el('p', { class: 'words' }, event.words || event.title || 'This step is not enabled.'),
     marksOf(event),
   );
@@ -195,7 +198,7 @@ function differencesOf(answer, at) {
   const changes = answer.right[at].differ || [];
   const when = at ? `after step ${at}` : 'in the initial state';
   const heading = changes.length ? `Differences ${when}` : `The two versions agree on all shared state variables ${when}`;
-  const columns = ['Field', ...answer.names].map((name) => el('th', { scope: 'col' }, name));
+  const columns = ['Field', ...answer.labels].map((name) => el('th', { scope: 'col' }, name));
   const row = (c) =>
     el(
       'tr',
@@ -237,7 +240,7 @@ function tableOf(s, at) {
           'tr',
           {},
           el('th', { scope: 'col' }, 'Step'),
-          answer.names.map((n) => el('th', { scope: 'col' }, n)),
+          answer.labels.map((n) => el('th', { scope: 'col' }, n)),
         ),
       ),
       el(

@@ -1,0 +1,24 @@
+package browser
+
+import (
+	"fmt"
+	"net/url"
+	"testing"
+)
+
+// TestLessonOnAPhone checks that a step's text is in the window together with Next, also beside two pictures.
+func TestLessonOnAPhone(t *testing.T) {
+	h := explore(t)
+	p := blank(t)
+	p.size(390, 844, "light")
+	for page, step := range map[string]string{"3": "18", "13": "17"} {
+		p.to(h, "lesson", url.Values{"lesson": {"kip-966"}, "page": {page}, "step": {step}})
+		p.wantInView(`[data-action="copy"]`)
+		for _, offset := range []int{0, 300} {
+			value[bool](p, "(y) => { scrollTo(0, y); return true }", offset)
+			p.wantInView(`[data-action="next"], [data-step-text]`)
+			p.picture(fmt.Sprintf("phone-lesson-%s-%d", page, offset))
+		}
+	}
+	p.quiet(h)
+}
