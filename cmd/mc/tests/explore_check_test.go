@@ -96,7 +96,9 @@ func wantSearchesAgree(t rapid.TB, flagText string) (findsLoss bool) {
 	impacts := askProcess[web.Setting](t, page, web.Question{Op: web.AskPlace, Place: place, Brief: true}).Lost
 
 	got, losesData := map[string]string{}, false
-	for _, r := range askProcess[web.Checked](t, page, web.Question{Op: web.AskCheck, Place: place}).Properties {
+	checked := askProcess[web.Checked](t, page, web.Question{Op: web.AskCheck, Place: place})
+	t.Logf("%s: %s", flagText, checked.Says)
+	for _, r := range checked.Properties {
 		if got[r.Name] = r.Verdict; r.Verdict == "violated" {
 			wantViolation(r.Name, r.Trace.Place, r.Trace.Steps)
 			losesData = losesData || slices.Contains(impacts, r.Impact)

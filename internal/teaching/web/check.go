@@ -9,12 +9,11 @@ import (
 	"slices"
 
 	"mc/internal/base/english"
+	"mc/internal/check"
 	"mc/internal/check/registry"
-	"mc/internal/report"
 	"mc/model/view"
 	"mc/traces"
 	"mc/traces/explanation"
-	"mc/traces/explanation/page"
 )
 
 // check answers what mc check answers for a place.
@@ -38,11 +37,16 @@ func (e *Engine) check(ctx context.Context, p *place, q Question, progress func(
 		return nil, err
 	}
 
-	out, x := r.Outcome, r.Explanation(report.Style{}, page.Labels{})
+	out, x := r.Outcome, check.Explain(t, r)
 	c := &Checked{States: out.States.Distinct, Generated: out.States.Generated, Depth: out.States.Depth, Whole: out.Exhaustive,
 		Seconds: out.Run.Seconds, Says: view.Sentence(x.Summary.Answer), Properties: []ClaimResult{}}
 	if out.Constrained {
 		c.Notes = []string{"The search explored every state within " + p.constraints() + "."}
+	}
+	if check.ListsBugs(r) {
+		for _, bug := range r.Causes {
+			c.Notes = append(c.Notes, "Bug: "+view.Sentence(bug.Summary))
+		}
 	}
 	c.Notes = slices.Concat(c.Notes, x.Summary.Caveats())
 	for i, property := range out.Properties {

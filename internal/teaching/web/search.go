@@ -164,7 +164,7 @@ func anyOfProperties(names []string) string {
 	if len(names) > 4 {
 		return fmt.Sprintf("any of the %d checked properties", len(names))
 	}
-	return strings.Join(names, " or ")
+	return english.List(names, "or")
 }
 
 // sentence says what was found, and what it rests on.

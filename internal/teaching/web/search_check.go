@@ -10,12 +10,12 @@ import (
 	"strings"
 
 	"mc/internal/base/english"
+	"mc/internal/check"
 	"mc/internal/check/load"
 	"mc/internal/check/modes"
 	"mc/internal/report"
 	"mc/model"
 	"mc/model/view"
-	"mc/traces/explanation/page"
 )
 
 // checkBeyondBounds returns the check of some properties of a place, if that check also tries higher bounds. Otherwise it returns nil.
@@ -42,7 +42,7 @@ func (e *Engine) seekByCheck(ctx context.Context, p *place, t load.Target, names
 	s := &Sought{Steps: []string{}, States: out.States.Distinct, Depth: out.States.Depth, Seconds: out.Run.Seconds}
 	found := shortestResult(out.Properties)
 	if found == nil {
-		summary := r.Explanation(report.Style{}, page.Labels{}).Summary
+		summary := check.Explain(t, r).Summary
 		s.Whole = !slices.ContainsFunc(out.Properties, func(p report.Property) bool { return p.Verdict == model.Inconclusive })
 		s.Says = fmt.Sprintf("mc check finds no trace in which %s is %s.", anyOfProperties(names), p.outcome(names[0]))
 		for _, text := range append([]string{summary.Answer}, summary.Caveats()...) {

@@ -27,6 +27,9 @@ func (p *place) subject() string {
 	if p.modes != nil {
 		name = p.modes.Product
 	}
+	if _, family, isMember := p.entry.Variants().Find(version); isMember && !family.Versions {
+		return name + " with protocol version " + version
+	}
 	return name + " " + version
 }
 

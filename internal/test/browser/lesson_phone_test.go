@@ -16,7 +16,9 @@ func TestLessonOnAPhone(t *testing.T) {
 		p.wantInView(`[data-action="copy"]`)
 		for _, offset := range []int{0, 300} {
 			value[bool](p, "(y) => { scrollTo(0, y); return true }", offset)
-			p.wantInView(`[data-action="next"], [data-step-text]`)
+			if top, bottom := p.edges(`[data-action="next"]`, "top")[0], p.edges("[data-step-text]", "bottom")[0]; top < 0 || bottom > 845 {
+				t.Errorf("page %s, scrolled by %d pixels: Next starts at %.0f, and the text ends at %.0f", page, offset, top, bottom)
+			}
 			p.picture(fmt.Sprintf("phone-lesson-%s-%d", page, offset))
 		}
 	}

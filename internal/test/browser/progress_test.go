@@ -72,7 +72,7 @@ func TestSolutionOfAnEarlierReleaseIsKept(t *testing.T) {
 		return true;
 	}`, p.answerFile(), "#lesson?blank=3&blank=2&blank=3&blank=2")
 	p.paste(url.Values{"lesson": {"kip-101"}, "page": {"999"}})
-	p.reload() // An upgrade loads the page again.
+	p.reload() // A new release takes effect when the page loads.
 	p.wantText("[data-page]", ": solved")
 }
 
