@@ -6,6 +6,7 @@ import (
 	"github.com/alecthomas/kong"
 
 	"mc/internal/base/program"
+	"mc/internal/cli/cmdbase"
 	"mc/internal/cli/exit"
 	"mc/internal/cli/licenses"
 	"mc/internal/cli/manual"
@@ -22,9 +23,9 @@ type licensesCommand struct {
 // Run names the modules that the program contains, with their licenses.
 func (c *licensesCommand) Run(env *environment) error {
 	if c.Text {
-		return exit.IO(licenses.Texts(env.out, licenses.Program()))
+		return exit.IO(licenses.Texts(env.Out, licenses.Program()))
 	}
-	return exit.IO(licenses.Table(env.out, licenses.Program()))
+	return exit.IO(licenses.Table(env.Out, licenses.Program()))
 }
 
 // manCommand is mc man.
@@ -34,8 +35,8 @@ type manCommand struct{}
 func (c *manCommand) Run(env *environment, k *kong.Kong) error {
 	k.Model.Help = env.helpText().Summary
 	env.adaptHelp(k.Model.Node)
-	about := manual.About{Version: program.Name() + " " + version(), Sections: sections}
-	return exit.IO(manual.Page(program.Messages(env.out), k.Model, about))
+	about := manual.About{Version: program.Name() + " " + cmdbase.Version(), Sections: sections}
+	return exit.IO(manual.Page(program.Messages(env.Out), k.Model, about))
 }
 
 // sections lists the parts of the man page that follow the commands.

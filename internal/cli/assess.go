@@ -16,6 +16,7 @@ import (
 	"mc/internal/base/budget"
 	"mc/internal/base/collect"
 	"mc/internal/base/program"
+	"mc/internal/cli/cmdbase"
 	"mc/internal/cli/exit"
 	"mc/internal/cli/progress"
 	"mc/internal/forensics/assess"
@@ -51,13 +52,13 @@ func (c *assessCommand) Run(env *environment) error {
 	}
 	switch {
 	case !slices.Contains([]assess.FailOn{"", assess.FailOnAvoidableLoss, assess.FailOnLoss, assess.FailOnNone}, c.FailOn):
-		return usage("--fail-on must be avoidable-loss, loss or none, not %q", c.FailOn)
+		return exit.Usage("--fail-on must be avoidable-loss, loss or none, not %q", c.FailOn)
 	case c.Risk < 0:
-		return usage("--risk must be a number from the report, not %d", c.Risk)
+		return exit.Usage("--risk must be a number from the report, not %d", c.Risk)
 	}
 	know, err := assess.Read(&env.Suite)
 	if err != nil {
-		return usage("%v", err)
+		return exit.Usage("%v", err)
 	}
 	setups, target, err := c.setups(know)
 	if err != nil {
@@ -65,11 +66,11 @@ func (c *assessCommand) Run(env *environment) error {
 	}
 	survive, err := know.Survives(c.Survive)
 	if err != nil {
-		return usage("--survive: %v", err)
+		return exit.Usage("--survive: %v", err)
 	}
-	ctx, stop := startBudget(budget.Limits{Memory: uint64(c.Memory), Metered: true})
+	ctx, stop := cmdbase.StartBudget(budget.Limits{Memory: uint64(c.Memory), Metered: true})
 	defer stop()
-	line := &progress.Line{Out: env.status, Terminal: env.errTTY}
+	line := &progress.Line{Out: env.Status, Terminal: env.ErrIsTerminal}
 	o := assess.Options{Survive: survive, FailOn: c.failOn(), Workers: c.Workers, Timeout: c.Timeout, States: c.MaxStates, Memory: uint64(c.Memory), Brief: c.Brief,
 		Command: shown}
 	if !c.Quiet {
@@ -109,13 +110,13 @@ func (c *assessCommand) Run(env *environment) error {
 		failure = one(setups[i])
 	}
 	if len(answers) > 1 && failure == nil && !c.JSON {
-		if err := exit.IO(know.SummaryText(env.guide, answers, env.colors, env.columns)); err != nil {
+		if err := exit.IO(know.SummaryText(env.Guide, answers, env.Colors, env.Columns)); err != nil {
 			return err
 		}
 	}
 	for i, report := range reports {
 		if len(setups) > 1 && !c.JSON && (i > 0 || target == "") {
-			fmt.Fprintf(env.guide, "\n=== Configuration %d of %d ===\n", i+1, len(setups))
+			fmt.Fprintf(env.Guide, "\n=== Configuration %d of %d ===\n", i+1, len(setups))
 		}
 		if err := report(); err != nil {
 			return err
@@ -135,13 +136,13 @@ func (c *assessCommand) Run(env *environment) error {
 // printRemedy ends the report of an assessment that does not pass.
 func (c *assessCommand) printRemedy(env *environment, know *assess.Know, outcome assess.Outcome, unknown []string) {
 	if outcome == assess.Stopped {
-		fmt.Fprintln(env.guide, "To let the search finish, allow fewer faults with --survive, or raise --timeout, --max-states or --memory.")
+		fmt.Fprintln(env.Guide, "To let the search finish, allow fewer faults with --survive, or raise --timeout, --max-states or --memory.")
 	}
 	switch code := outcome.Code(); {
 	case code == judge.Inconclusive && len(unknown) > 0:
-		fmt.Fprintln(env.guide, know.HowToSupply(unknown))
+		fmt.Fprintln(env.Guide, know.HowToSupply(unknown))
 	case code == judge.Safety && c.FailOn == "":
-		fmt.Fprintf(env.guide, "The assessment fails, because the default is --fail-on %s. To accept the risks, add --fail-on none.\n", c.failOn())
+		fmt.Fprintf(env.Guide, "The assessment fails, because the default is --fail-on %s. To accept the risks, add --fail-on none.\n", c.failOn())
 	}
 }
 
@@ -189,11 +190,11 @@ func (c *assessCommand) setups(know *assess.Know) (setups []*assess.Setup, targe
 	switch n := len(releases); {
 	case n == 0:
 	case n != 2:
-		return nil, "", usage("--compare needs two releases, as in --compare 3.9 4.1, but you gave %d", n)
+		return nil, "", exit.Usage("--compare needs two releases, as in --compare 3.9 4.1, but you gave %d", n)
 	case c.Release != "":
-		return nil, "", usage("--compare already selects the releases; remove --release %s", c.Release)
+		return nil, "", exit.Usage("--compare already selects the releases; remove --release %s", c.Release)
 	case c.Risk != 0 || c.FailOn != "" && c.FailOn != assess.FailOnNone:
-		return nil, "", usage("--risk and --fail-on apply to one release; use --release instead of --compare")
+		return nil, "", exit.Usage("--risk and --fail-on apply to one release; use --release instead of --compare")
 	default:
 		release, target = releases[0], releases[1]
 	}
@@ -202,7 +203,7 @@ func (c *assessCommand) setups(know *assess.Know) (setups []*assess.Setup, targe
 		return nil, "", err
 	}
 	if setups, err = know.Setups(inputs); err != nil {
-		return nil, "", usage("%v", err)
+		return nil, "", exit.Usage("%v", err)
 	}
 	return setups, target, nil
 }
@@ -212,15 +213,15 @@ func (c *assessCommand) assess(env *environment, know *assess.Know, answer *asse
 	risks := len(answer.Found) + len(answer.Beyond)
 	switch {
 	case c.JSON:
-		return exit.IO(answer.JSON(env.out))
+		return exit.IO(answer.JSON(env.Out))
 	case c.Risk > risks && !several && !answer.Expired:
-		return usage("--risk %d: the report has no such number; omit --risk to list the risks", c.Risk)
+		return exit.Usage("--risk %d: the report has no such number; omit --risk to list the risks", c.Risk)
 	case c.Risk > 0 && c.Risk <= risks:
-		return exit.IO(know.RiskText(env.guide, answer, c.Risk, env.colors, env.columns))
+		return exit.IO(know.RiskText(env.Guide, answer, c.Risk, env.Colors, env.Columns))
 	}
-	err := know.Text(env.guide, answer, env.colors, env.columns)
+	err := know.Text(env.Guide, answer, env.Colors, env.Columns)
 	if err == nil && risks > 0 {
-		_, err = fmt.Fprintln(env.guide, "\nTo see the symptoms and a counterexample of risk number N, add --risk N to the command.")
+		_, err = fmt.Fprintln(env.Guide, "\nTo see the symptoms and a counterexample of risk number N, add --risk N to the command.")
 	}
 	return exit.IO(err)
 }
@@ -228,9 +229,9 @@ func (c *assessCommand) assess(env *environment, know *assess.Know, answer *asse
 // compare reports what an upgrade changes.
 func (c *assessCommand) compare(env *environment, know *assess.Know, upgrade *assess.Upgrade) error {
 	if c.JSON {
-		return exit.IO(upgrade.JSON(env.out))
+		return exit.IO(upgrade.JSON(env.Out))
 	}
-	return exit.IO(know.UpgradeText(env.guide, upgrade, env.colors, env.columns))
+	return exit.IO(know.UpgradeText(env.Guide, upgrade, env.Colors, env.Columns))
 }
 
 // usageUnless is a mistake of whoever asked, unless it was interrupted.
@@ -238,7 +239,7 @@ func usageUnless(err error) error {
 	if errors.Is(err, context.Canceled) {
 		return err
 	}
-	return usage("%v", err)
+	return exit.Usage("%v", err)
 }
 
 // shown is the command that shows a run.

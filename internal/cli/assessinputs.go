@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"mc/internal/base/bounded"
+	"mc/internal/cli/exit"
 	"mc/internal/forensics/assess"
 )
 
@@ -28,12 +29,12 @@ func assessInputs(args []string, factor int, release, controller string) (assess
 			file.Name = "stdin"
 			file.Data, err = bounded.ReadAll(os.Stdin, maxConfigSize)
 		case err == nil && info.IsDir():
-			return in, usage("%s is a directory; name the configuration files in it", arg)
+			return in, exit.Usage("%s is a directory; name the configuration files in it", arg)
 		default:
 			file.Data, err = bounded.ReadFile(arg, maxConfigSize)
 		}
 		if err != nil {
-			return in, usage("%s is neither a setting (name=value) nor a readable file: %v", file.Name, err)
+			return in, exit.Usage("%s is neither a setting (name=value) nor a readable file: %v", file.Name, err)
 		}
 		in.Files = append(in.Files, file)
 	}

@@ -16,6 +16,7 @@ import (
 	"mc/internal/check/load"
 	"mc/internal/check/registry"
 	"mc/internal/cli/bench"
+	"mc/internal/cli/cmdbase"
 	"mc/internal/cli/exit"
 	"mc/internal/cli/progress"
 	"mc/internal/report/judge"
@@ -42,7 +43,7 @@ func (c *benchCommand) Run(env *environment) error {
 	if err != nil {
 		return err
 	}
-	ctx, stop := interruptible()
+	ctx, stop := cmdbase.Interruptible()
 	defer stop()
 	cases, err := c.cases(ctx, env, set)
 	if err != nil {
@@ -52,13 +53,13 @@ func (c *benchCommand) Run(env *environment) error {
 	case c.One != "":
 		return c.measure(ctx, env, cases)
 	case c.Profile != "":
-		if err := env.writable(c.Profile); err != nil {
+		if err := env.Writable(c.Profile); err != nil {
 			return err
 		}
 		return c.profile(ctx, env)
 	}
-	line := &progress.Line{Out: env.err, Terminal: env.errTTY}
-	plan := bench.Plan{Cases: cases, Runs: c.Runs, Command: c.process(env), Version: version(), Fixed: len(c.Specs) == 0,
+	line := &progress.Line{Out: env.Err, Terminal: env.ErrIsTerminal}
+	plan := bench.Plan{Cases: cases, Runs: c.Runs, Command: c.process(env), Version: cmdbase.Version(), Fixed: len(c.Specs) == 0,
 		Say: func(round int, name string) {
 			if !c.Quiet {
 				line.Step(fmt.Sprintf("%s: round %d of %d: %s", program.Name(), round, c.Runs, name))
@@ -67,14 +68,14 @@ func (c *benchCommand) Run(env *environment) error {
 	report, err := plan.Run(ctx)
 	switch {
 	case ctx.Err() != nil:
-		fmt.Fprintln(env.err, "mc: interrupted; the incomplete measurements were discarded")
+		fmt.Fprintln(env.Err, "mc: interrupted; the incomplete measurements were discarded")
 		return exit.Status(judge.Interrupted)
 	case err != nil:
 		return exit.Fault(err)
 	case c.JSON:
-		return exit.IO(report.JSON(env.out))
+		return exit.IO(report.JSON(env.Out))
 	}
-	return exit.IO(report.Text(env.out))
+	return exit.IO(report.Text(env.Out))
 }
 
 // cases are what to measure; those of specs are looked at before anything
@@ -82,9 +83,9 @@ func (c *benchCommand) Run(env *environment) error {
 func (c *benchCommand) cases(ctx context.Context, env *environment, set map[string]string) ([]bench.Case, error) {
 	switch {
 	case c.Runs < 1:
-		return nil, usage("--runs must be 1 or more, got %d", c.Runs)
+		return nil, exit.Usage("--runs must be 1 or more, got %d", c.Runs)
 	case len(c.Specs) == 0 && len(set) > 0:
-		return nil, usage("--set needs a spec to apply to; name one (see mc list specs)")
+		return nil, exit.Usage("--set needs a spec to apply to; name one (see mc list specs)")
 	}
 	cases := bench.Fixed(c.Large || c.One != "")
 	if len(c.Specs) > 0 {
@@ -92,7 +93,7 @@ func (c *benchCommand) cases(ctx context.Context, env *environment, set map[stri
 	}
 	if c.Only != "" {
 		if cases = bench.Only(cases, c.Only); len(cases) == 1 {
-			return nil, usage("no benchmark name contains %q; run mc bench without --only to see the names", c.Only)
+			return nil, exit.Usage("no benchmark name contains %q; run mc bench without --only to see the names", c.Only)
 		}
 	}
 	if c.One != "" {
@@ -113,7 +114,7 @@ func (c *benchCommand) process(env *environment) func(bench.Case) *exec.Cmd {
 		if err != nil {
 			self = os.Args[0]
 		}
-		return exec.Command(self, append(slices.Clone(env.args), "--one", k.Name)...)
+		return exec.Command(self, append(slices.Clone(env.Args), "--one", k.Name)...)
 	}
 }
 
@@ -121,7 +122,7 @@ func (c *benchCommand) process(env *environment) func(bench.Case) *exec.Cmd {
 func (c *benchCommand) measure(ctx context.Context, env *environment, cases []bench.Case) error {
 	i := slices.IndexFunc(cases, func(k bench.Case) bool { return k.Name == c.One })
 	if i < 0 {
-		return usage("unknown benchmark %q", c.One)
+		return exit.Usage("unknown benchmark %q", c.One)
 	}
 	entry, job, err := prepare(ctx, env, cases[i])
 	if err != nil {
@@ -137,7 +138,7 @@ func (c *benchCommand) measure(ctx context.Context, env *environment, cases []be
 	if err != nil {
 		return exit.Search(c.One, err)
 	}
-	return exit.IO(json.NewEncoder(env.out).Encode(s))
+	return exit.IO(json.NewEncoder(env.Out).Encode(s))
 }
 
 // profile explores what stands for all runs, and records where the time goes.
@@ -157,7 +158,7 @@ func (c *benchCommand) profile(ctx context.Context, env *environment) error {
 		}
 	}
 	pprof.StopCPUProfile()
-	if err := env.createVerbatim(c.Profile, samples.Bytes()); err != nil {
+	if err := env.CreateVerbatim(c.Profile, samples.Bytes()); err != nil {
 		return exit.Fault(fmt.Errorf("bench: cannot write the profile: %w", err))
 	}
 	return nil
@@ -168,14 +169,14 @@ func prepare(ctx context.Context, env *environment, k bench.Case) (entry *regist
 	if k.Kind != bench.Engine {
 		return nil, job, nil
 	}
-	flags := overrideFlags{Check: k.Check}
+	flags := cmdbase.OverrideFlags{Check: k.Check}
 	if k.Check != nil && len(k.Check) == 0 {
 		flags.Check = []string{"none"}
 	}
 	for _, name := range slices.Sorted(maps.Keys(k.Set)) {
 		flags.Set = append(flags.Set, name+"="+k.Set[name])
 	}
-	t, err := env.loadOne(ctx, "benchmark", flags.request(k.Model, k.Spec))
+	t, err := env.LoadOne(ctx, "benchmark", flags.Request(k.Model, k.Spec))
 	o := t.Job.Options // A benchmark ignores the limits of its spec.
 	t.Job.Options = explorer.Options{Workers: k.Workers, Store: k.Store, Check: o.Check, Symmetry: o.Symmetry}
 	return t.Entry, t.Job, err

@@ -21,6 +21,7 @@ import (
 
 	"mc/internal/check/registry"
 	"mc/internal/check/suite"
+	"mc/internal/cli/cmdbase"
 	"mc/internal/report/judge"
 	"mc/internal/test/testtier"
 	"mc/model"
@@ -178,7 +179,7 @@ func TestEveryCommandObeysItsBudget(t *testing.T) {
 	}
 	endlessWorkspace(t)
 	others := slices.Concat(slices.Collect(maps.Values(otherCommands))...)
-	for _, node := range kong.Must(&commands{}, programVariables(), kong.PostBuild(new(environment).expandHelp)).Model.Leaves(false) {
+	for _, node := range kong.Must(&commands{}, cmdbase.ProgramVariables(), kong.PostBuild(new(environment).ExpandHelp)).Model.Leaves(false) {
 		command := node.Path()
 		c, evaluates := endlessCommands[command]
 		if evaluates == slices.Contains(others, command) {

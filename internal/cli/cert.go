@@ -21,6 +21,7 @@ import (
 	"mc/internal/check/registry"
 	"mc/internal/check/specfile"
 	"mc/internal/check/suite"
+	"mc/internal/cli/cmdbase"
 	"mc/internal/cli/exit"
 	"mc/internal/cli/flagtype"
 	"mc/internal/cli/progress"
@@ -70,9 +71,9 @@ func (c *certRun) establish(ctx context.Context, env *environment, target *load.
 		return nil, err
 	}
 	method := p.Job.Method
-	p.Job = suite.Job(p.Spec, asked, version())
+	p.Job = suite.Job(p.Spec, asked, cmdbase.Version())
 	p.Job.Set, p.Job.Method = target.Job.Set, method
-	line := &progress.Line{Out: env.status, Terminal: env.errTTY, Name: p.Spec.Name}
+	line := &progress.Line{Out: env.Status, Terminal: env.ErrIsTerminal, Name: p.Spec.Name}
 	if !c.Quiet {
 		p.Job.Options.Progress = line.Show
 	}
@@ -81,7 +82,7 @@ func (c *certRun) establish(ctx context.Context, env *environment, target *load.
 		return nil, exit.Search(p.Spec.Name, errors.Join(err, cleared))
 	}
 	if ctx.Err() != nil {
-		fmt.Fprintf(env.err, "mc: interrupted; no certificate was written or verified\n")
+		fmt.Fprintf(env.Err, "mc: interrupted; no certificate was written or verified\n")
 		return nil, exit.Status(judge.Interrupted)
 	}
 	if missed := p.Missed(out); missed != "" {
@@ -107,8 +108,8 @@ type certNewCommand struct {
 	Spec  string   `arg:"" optional:"" name:"spec" help:"A spec file or the name of a built-in spec (see mc list specs)."`
 	Model string   `placeholder:"NAME" help:"Use a built-in model with its default settings instead of a spec file (see mc list models)."`
 	Check []string `name:"check" placeholder:"PROPERTY" help:"Comma-separated properties to check. With \"none\", mc checks no property and records only state counts and checksums."`
-	modelFlags
-	predicateFlags
+	cmdbase.ModelFlags
+	cmdbase.PredicateFlags
 	Fairness string `placeholder:"NAME" help:"Fairness assumption for liveness checks: which actions must eventually run (see mc list fairness). With \"none\", no action is required to run."`
 	Symmetry string `placeholder:"on|off" help:"Speed up the search by skipping states that differ only in node names (symmetry reduction)."`
 	Store    string `placeholder:"NAME" help:"How to store visited states. ${stores}."`
@@ -120,23 +121,23 @@ type certNewCommand struct {
 // Run certifies.
 func (c *certNewCommand) Run(env *environment) error {
 	if c.Workers < 0 || c.MaxDepth < 0 || c.Timeout < 0 {
-		return usage("--workers, --max-depth and --timeout cannot be negative; omit them to use the defaults")
+		return exit.Usage("--workers, --max-depth and --timeout cannot be negative; omit them to use the defaults")
 	}
-	ctx, stop := startBudget(budget.Limits{Memory: uint64(c.Memory), Metered: true})
+	ctx, stop := cmdbase.StartBudget(budget.Limits{Memory: uint64(c.Memory), Metered: true})
 	defer stop()
-	req := overrideFlags{modelFlags: c.modelFlags, predicateFlags: c.predicateFlags, Check: c.Check, Fairness: c.Fairness, Symmetry: c.Symmetry}.request(c.Model, c.Spec)
+	req := cmdbase.OverrideFlags{ModelFlags: c.ModelFlags, PredicateFlags: c.PredicateFlags, Check: c.Check, Fairness: c.Fairness, Symmetry: c.Symmetry}.Request(c.Model, c.Spec)
 	req.Search = c.search()
 	req.Search.Store, req.Search.MaxDepth = c.Store, c.MaxDepth
-	p, err := env.loadOne(ctx, "certify", req)
+	p, err := env.LoadOne(ctx, "certify", req)
 	if err != nil {
 		return err
 	}
-	env.warnControlsUnchecked(p.Spec)
+	env.WarnControlsUnchecked(p.Spec)
 	if err := load.RequireGoModel(p.Spec, "certificates", "write the expected verdicts in a spec file"); err != nil {
 		return err
 	}
 	if c.Output != "" {
-		if err := env.writable(c.Output); err != nil {
+		if err := env.Writable(c.Output); err != nil {
 			return err
 		}
 	}
@@ -145,13 +146,13 @@ func (c *certNewCommand) Run(env *environment) error {
 		return err
 	}
 	if c.Output == "" {
-		_, err := env.out.Write(f.Text())
+		_, err := env.Out.Write(f.Text())
 		return exit.IO(err)
 	}
-	if err := env.create(c.Output, func(out io.Writer) error { _, err := out.Write(f.Text()); return err }); err != nil {
+	if err := env.Create(c.Output, func(out io.Writer) error { _, err := out.Write(f.Text()); return err }); err != nil {
 		return err
 	}
-	return exit.IO(f.Line(env.out, env.columns, c.Output))
+	return exit.IO(f.Line(env.Out, env.Columns, c.Output))
 }
 
 // certVerifyCommand is mc cert verify.
@@ -164,7 +165,7 @@ type certVerifyCommand struct {
 // Run verifies.
 func (c *certVerifyCommand) Run(env *environment) error {
 	if c.Spot < 0 || c.Workers < 0 || c.Timeout < 0 {
-		return usage("--spot, --workers and --timeout cannot be negative; omit them to use the defaults")
+		return exit.Usage("--spot, --workers and --timeout cannot be negative; omit them to use the defaults")
 	}
 	text, err := readCert(c.File)
 	if err != nil {
@@ -174,7 +175,7 @@ func (c *certVerifyCommand) Run(env *environment) error {
 	if err != nil {
 		return noCert(c.File, err)
 	}
-	ctx, stop := startBudget(budget.Limits{Memory: uint64(c.Memory), Metered: true})
+	ctx, stop := cmdbase.StartBudget(budget.Limits{Memory: uint64(c.Memory), Metered: true})
 	defer stop()
 	p, err := c.load(ctx, env, c.File, f)
 	if err != nil {
@@ -192,7 +193,7 @@ func (c *certVerifyCommand) Run(env *environment) error {
 		return err
 	}
 	differences := certificate.Compare(f, again, depth)
-	if err := f.Verified(env.out, env.columns, c.File, again, depth, differences); err != nil {
+	if err := f.Verified(env.Out, env.Columns, c.File, again, depth, differences); err != nil {
 		return exit.IO(err)
 	}
 	if len(differences) > 0 {
@@ -224,7 +225,7 @@ func readCert(file string) ([]byte, error) {
 
 // noCert words why a file is refused.
 func noCert(file string, err error) error {
-	return usage("%s: %v; to create a certificate, run mc cert new SPEC -o FILE", file, err)
+	return exit.Usage("%s: %v; to create a certificate, run mc cert new SPEC -o FILE", file, err)
 }
 
 // load loads the search that a certificate records.
@@ -242,9 +243,9 @@ func (c *certRun) load(ctx context.Context, env *environment, file string, f *ce
 	}
 	search := c.search()
 	search.Store, search.SumLayout = f.Store, f.Layout
-	target, err := env.loader(load.Request{Search: search}).Spec(ctx, s)
+	target, err := env.Loader(load.Request{Search: search}).Spec(ctx, s)
 	if err != nil {
-		return load.Target{}, usage("this program cannot repeat the check recorded in %s: %v", file, err)
+		return load.Target{}, exit.Usage("this program cannot repeat the check recorded in %s: %v", file, err)
 	}
 	if isReduced := f.Forgets != "" && len(target.LivenessProperties()) == len(f.Properties); isReduced {
 		target.Job.Method = registry.FairCycles
@@ -283,7 +284,7 @@ func (c *certDiffCommand) Run(env *environment) error {
 	if err := c.contradictions(); err != nil {
 		return err
 	}
-	ctx, stop := startBudget(budget.Limits{Memory: uint64(c.Memory), Metered: true})
+	ctx, stop := cmdbase.StartBudget(budget.Limits{Memory: uint64(c.Memory), Metered: true})
 	defer stop()
 	var plans [2]load.Target
 	var files [2]*certificate.File
@@ -294,7 +295,7 @@ func (c *certDiffCommand) Run(env *environment) error {
 		}
 	}
 	if c.Output != "" {
-		if err := env.writable(c.Output); err != nil {
+		if err := env.Writable(c.Output); err != nil {
 			return err
 		}
 	}
@@ -341,9 +342,9 @@ func (c *certDiffCommand) contradictions() error {
 	formats := []string{"text", "markdown", "json"}
 	switch {
 	case c.MaxStates != nil && *c.MaxStates < 0 || c.Workers < 0 || c.Timeout < 0:
-		return usage("--max-states, --workers and --timeout cannot be negative; omit them to use the defaults")
+		return exit.Usage("--max-states, --workers and --timeout cannot be negative; omit them to use the defaults")
 	case c.JSON && c.Format != "" && c.Format != "json":
-		return usage("cannot use both --json and --format %s; remove one of them", c.Format)
+		return exit.Usage("cannot use both --json and --format %s; remove one of them", c.Format)
 	case c.Format != "" && c.Format != "text" && c.Format != "markdown" && c.Format != "json":
 		return unknownFormat(c.Format, formats)
 	}
@@ -359,7 +360,7 @@ func (c *certDiffCommand) side(ctx context.Context, env *environment, given stri
 	}
 	words := strings.Fields(given)
 	if len(words) == 0 {
-		return load.Target{}, nil, usage("an argument is empty; name a certificate, a spec, or a model with its constants")
+		return load.Target{}, nil, exit.Usage("an argument is empty; name a certificate, a spec, or a model with its constants")
 	}
 	spec, model := words[0], ""
 	if _, is := env.Models.Find(spec); is && spec != "" {
@@ -367,9 +368,9 @@ func (c *certDiffCommand) side(ctx context.Context, env *environment, given stri
 			spec, model = "", spec
 		}
 	}
-	req := overrideFlags{modelFlags: modelFlags{Set: append(words[1:], c.Set...)}, Check: c.Check}.request(model, spec)
+	req := cmdbase.OverrideFlags{ModelFlags: cmdbase.ModelFlags{Set: append(words[1:], c.Set...)}, Check: c.Check}.Request(model, spec)
 	req.Search = c.search()
-	p, err := env.loadOne(ctx, "compare", req)
+	p, err := env.LoadOne(ctx, "compare", req)
 	if err == nil {
 		err = load.RequireGoModel(p.Spec, "mc cert diff", "compare the output of mc check --json --digests")
 	}
@@ -379,7 +380,7 @@ func (c *certDiffCommand) side(ctx context.Context, env *environment, given stri
 // readSide reads a certificate, and loads its search if this program has the model.
 func (c *certDiffCommand) readSide(ctx context.Context, env *environment, file string) (load.Target, *certificate.File, error) {
 	if len(c.Set)+len(c.Check) > 0 {
-		return load.Target{}, nil, usage("the certificate %s already specifies its constants and properties; remove --set and --check", file)
+		return load.Target{}, nil, exit.Usage("the certificate %s already specifies its constants and properties; remove --set and --check", file)
 	}
 	text, err := readCert(file)
 	if err != nil {
@@ -391,7 +392,7 @@ func (c *certDiffCommand) readSide(ctx context.Context, env *environment, file s
 	}
 	p, err := c.load(ctx, env, file, f)
 	if err != nil {
-		fmt.Fprintf(env.err, "mc: %v; comparing only the recorded results\n", err)
+		fmt.Fprintf(env.Err, "mc: %v; comparing only the recorded results\n", err)
 		return load.Target{}, f, nil
 	}
 	return p, f, addLaterConstants(f, p)
@@ -409,7 +410,7 @@ func addLaterConstants(f *certificate.File, p load.Target) error {
 }
 
 func (c *certDiffCommand) print(env *environment, d *certificate.Diff) error {
-	write := func(out io.Writer) error { return d.Text(out, env.style(false)) }
+	write := func(out io.Writer) error { return d.Text(out, env.Style(false)) }
 	switch {
 	case c.JSON || c.Format == "json":
 		write = d.JSON
@@ -419,10 +420,10 @@ func (c *certDiffCommand) print(env *environment, d *certificate.Diff) error {
 		write = func(out io.Writer) error { return d.Text(out, report.Style{}) }
 	}
 	if c.Output != "" {
-		return env.create(c.Output, write)
+		return env.Create(c.Output, write)
 	}
 	if c.JSON || c.Format == "json" || c.Format == "markdown" {
-		return exit.IO(write(env.out))
+		return exit.IO(write(env.Out))
 	}
-	return exit.IO(write(env.prose))
+	return exit.IO(write(env.Prose))
 }

@@ -22,6 +22,7 @@ import (
 	"mc/internal/check/modes"
 	"mc/internal/check/specfile"
 	"mc/internal/check/tlaload"
+	"mc/internal/cli/cmdbase"
 	"mc/internal/cli/exit"
 	"mc/internal/cli/outfile"
 	"mc/internal/cli/progress"
@@ -35,18 +36,18 @@ type compareCommand struct {
 	Columns []string `arg:"" optional:"" name:"mode" help:"The modes or releases to compare. Default: every mode. If you name your copy of the TLA+ module (see mc init --module), mc compares it with the original."`
 	Mode    []string `placeholder:"MODE" help:"Show a column for this mode. Repeatable. ${modes}."`
 	Release []string `placeholder:"RELEASE" help:"Show a column for this release, with its known bugs. Repeatable."`
-	parameterFlags
+	cmdbase.ParameterFlags
 	Set   []string `sep:"none" placeholder:"NAME=VALUE" help:"Change a constant or a Kafka setting in every cell, such as fsync_each_write=on. Repeatable."`
 	Never []string `sep:"none" placeholder:"PREDICATE" help:"Check that PREDICATE is never true, in place of the guarantees. To give it a name, write 'NAME: PREDICATE'. For the syntax, run mc help predicates. Repeatable."`
 
 	EventuallyAlways []string `sep:"none" placeholder:"PREDICATE" help:"Check that PREDICATE becomes true and stays true once the faults stop, in place of the guarantees. Repeatable."`
 	Fairness         string   `placeholder:"NAME" help:"Fairness assumption for --eventually-always (see mc list fairness). Default: all, under which every broker returns."`
 
-	limitFlags
+	cmdbase.LimitFlags
 	MaxStates uint64 `placeholder:"N" help:"Stop each search once it has found more than N distinct states."`
 	Workers   int    `placeholder:"N" help:"Number of worker threads. Default: one per CPU."`
 
-	cacheFlags
+	cmdbase.CacheFlags
 
 	Output  string `short:"o" placeholder:"DIR" help:"Write a trace and an HTML report to DIR for each cell that fails."`
 	JSON    bool   `name:"json" help:"Print the table as JSON (schema mc.compare/2)."`
@@ -62,35 +63,35 @@ func (c *compareCommand) Help() string {
 		"With --never or --eventually-always, mc searches every cell for your own property; these flags and --set apply only to modes."
 }
 
-func (c *compareCommand) outputs() suiteOutputs {
+func (c *compareCommand) outputs() cmdbase.SuiteOutputs {
 	if c.Output == "" {
-		return suiteOutputs{}
+		return cmdbase.SuiteOutputs{}
 	}
-	return suiteOutputs{traces: traceOutput(strings.TrimSuffix(c.Output, "/") + "/")}
+	return cmdbase.SuiteOutputs{Traces: cmdbase.TraceOutput(strings.TrimSuffix(c.Output, "/") + "/")}
 }
 
-func (c *compareCommand) files() outfile.Plan { return c.outputs().plan(nil) }
+func (c *compareCommand) Files() outfile.Plan { return c.outputs().Plan(nil) }
 
 // Run searches every cell and prints the table.
 func (c *compareCommand) Run(env *environment) error {
 	if c.Workers < 0 {
-		return usage("--workers must not be negative")
+		return exit.Usage("--workers must not be negative")
 	}
 	if outfile.IsStream(c.Output) {
-		return usage("-o %s: mc compare writes several files; name a directory, such as traces/", c.Output)
+		return exit.Usage("-o %s: mc compare writes several files; name a directory, such as traces/", c.Output)
 	}
 	for _, release := range c.Release {
-		if err := env.refuseModes("--release", release); err != nil {
+		if err := env.RefuseModes("--release", release); err != nil {
 			return err
 		}
 	}
-	loader := env.loader(load.Request{})
-	return c.withinLimits(func(ctx context.Context) error {
+	loader := env.Loader(load.Request{})
+	return c.WithinLimits(func(ctx context.Context) error {
 		table, err := c.load(ctx, env, loader.Host)
 		if err != nil {
 			return err
 		}
-		if loader.Cache, err = c.openCache(env); err != nil {
+		if loader.Cache, err = c.OpenCache(env.Environment); err != nil {
 			return err
 		}
 		ctx = ahead.Within(ctx, ahead.Limits{Workers: c.Workers, Memory: budget.Memory(ctx)})
@@ -120,7 +121,7 @@ func (c *compareCommand) Run(env *environment) error {
 		if grids.err == nil { // Otherwise the command ends with an error message.
 			p.Exit = new(int(code))
 		}
-		return cmp.Or(exit.IO(env.print(p)), status)
+		return cmp.Or(exit.IO(env.PrintPage(p)), status)
 	})
 }
 
@@ -141,16 +142,16 @@ func (c *compareCommand) load(ctx context.Context, env *environment, host load.H
 			names = append(names, name)
 		}
 	}
-	columns := c.columns(names, env.modes(), host)
+	columns := c.columns(names, env.Modes(), host)
 	if err := c.validatePredicates(modules, columns); err != nil {
 		return nil, err
 	}
 	if len(modules) == 0 || builtin.Is(modules[0]) {
-		env.warnOfEditedCopy("compare")
+		env.WarnOfEditedCopy("compare")
 	}
 	switch {
 	case modules == nil:
-		table, err := compare.Plan(host, columns, c.values())
+		table, err := compare.Plan(host, columns, c.Values())
 		if err != nil {
 			return nil, err
 		}
@@ -163,11 +164,11 @@ func (c *compareCommand) load(ctx context.Context, env *environment, host load.H
 	case missing != nil:
 		return nil, missing
 	case len(modules) > 1:
-		return nil, usage("mc compares one module with the built-in original; remove %s", modules[1])
+		return nil, exit.Usage("mc compares one module with the built-in original; remove %s", modules[1])
 	case slices.ContainsFunc(columns, func(q modes.Question) bool { return q.Release != "" }):
-		return nil, usage("a TLA+ module has no releases; name some of the modes %s, or none", strings.Join(catalog.Names(), ", "))
+		return nil, exit.Usage("a TLA+ module has no releases; name some of the modes %s, or none", strings.Join(catalog.Names(), ", "))
 	}
-	table, err := compare.PlanWith(catalog, host.OptionPrefix, columns, c.values())
+	table, err := compare.PlanWith(catalog, host.OptionPrefix, columns, c.Values())
 	if err != nil {
 		return nil, err
 	}
@@ -186,7 +187,7 @@ func (c *compareCommand) predicates() load.Overrides {
 func refuseSetOfFault(planned, loaded *modes.Scenario) error {
 	for _, p := range planned.Catalog.Parameters {
 		if p.Fault && planned.Values[p.Name] != loaded.Values[p.Name] {
-			return usage("--set cannot change %s, which the rows of the table determine; use --%s", p.Constant, p.Name)
+			return exit.Usage("--set cannot change %s, which the rows of the table determine; use --%s", p.Constant, p.Name)
 		}
 	}
 	return nil
@@ -199,32 +200,32 @@ func (c *compareCommand) validatePredicates(modules []string, columns []modes.Qu
 	case len(c.EventuallyAlways) > 0:
 		flag = "--eventually-always"
 	case c.Fairness != "":
-		return usage("--fairness applies only to a progress claim; add --eventually-always PREDICATE")
+		return exit.Usage("--fairness applies only to a progress claim; add --eventually-always PREDICATE")
 	case len(c.Never) > 0:
 	case len(c.Set) == 0:
 		return nil
 	case len(modules) > 0:
-		return usage("--set compares only the modes of the built-in model; for a module, change its configuration, or run %s %s",
+		return exit.Usage("--set compares only the modes of the built-in model; for a module, change its configuration, or run %s %s",
 			suggest.Command("check", modules[0]), suggest.Flags(c.predicates()))
 	default:
 		flag = "--set"
 	}
 	if len(modules) > 0 {
-		return usage("%s compares only the modes of the built-in model; for a module, write a TLA+ expression and run %s",
+		return exit.Usage("%s compares only the modes of the built-in model; for a module, write a TLA+ expression and run %s",
 			flag, suggest.Command("check", modules[0], flag, "EXPRESSION"))
 	}
 	for _, q := range columns {
 		if q.Release == "" {
 			continue
 		}
-		args, values := []string{"check", "--release", q.Release}, c.values()
+		args, values := []string{"check", "--release", q.Release}, c.Values()
 		if _, isGiven := values["records"]; !isGiven { // Without a size, the check of a release raises its bounds for minutes.
 			args = append(args, "--records", "1")
 		}
 		for _, name := range slices.Sorted(maps.Keys(values)) {
 			args = append(args, "--"+name, fmt.Sprint(values[name]))
 		}
-		return usage("%s compares only modes; for a release, run %s %s", flag, suggest.Command(args...), suggest.Flags(c.predicates()))
+		return exit.Usage("%s compares only modes; for a release, run %s %s", flag, suggest.Command(args...), suggest.Flags(c.predicates()))
 	}
 	return nil
 }
@@ -255,10 +256,10 @@ func (c *compareCommand) fill(ctx context.Context, env *environment, l *load.Loa
 			cell.Commands = suggest.Check{Loader: l, Target: cell.Target}
 		}
 	}
-	if err := c.outputs().prepare(env, table.Targets()); err != nil {
+	if err := c.outputs().Prepare(env.Environment, table.Targets()); err != nil {
 		return err
 	}
-	line := &progress.Line{Out: env.status, Terminal: env.errTTY}
+	line := &progress.Line{Out: env.Status, Terminal: env.ErrIsTerminal}
 	defer line.Clear()
 	err := table.Run(ctx, l.Host, c.MaxStates, func(i int, cell *compare.Cell) func(explorer.Progress) {
 		if c.Quiet {
@@ -283,7 +284,7 @@ func (c *compareCommand) fill(ctx context.Context, env *environment, l *load.Loa
 	}
 	for _, cell := range cells {
 		if cell.Report != nil && err == nil {
-			err = c.outputs().traces.saveReport(context.WithoutCancel(ctx), env, l, cell.Report, compare.Table{{cell}}.Complete())
+			err = c.outputs().Traces.SaveReport(context.WithoutCancel(ctx), env.Environment, l, cell.Report, compare.Table{{cell}}.Complete())
 		}
 	}
 	return err
@@ -291,18 +292,18 @@ func (c *compareCommand) fill(ctx context.Context, env *environment, l *load.Loa
 
 func printTableJSON(env *environment, table compare.Table, releases compare.Releases) error {
 	d := table.Document(func(cell *compare.Cell) string { return suggest.CheckCell(cell) }, suggest.Prove)
-	d.Releases, d.Warnings = releases, append(env.warnings.Texts(), table.Substitutions()...)
-	return json.NewEncoder(env.out).Encode(d)
+	d.Releases, d.Warnings = releases, append(env.Warnings.Texts(), table.Substitutions()...)
+	return json.NewEncoder(env.Out).Encode(d)
 }
 
 // page returns the result of a comparison that has cells.
 func (c *compareCommand) page(env *environment, table compare.Table, releases compare.Releases, interrupted bool) *page.Page {
-	p := table.Page(env.style(c.Verbose))
+	p := table.Page(env.Style(c.Verbose))
 	if showsOnlyChanges := table[0][0].Original != nil && !c.Verbose; showsOnlyChanges {
 		p.Omissions[len(p.Omissions)-1] += " -v prints every cell."
 	}
 	if len(releases) > 0 {
-		p = releases.Page(env.style(c.Verbose), p)
+		p = releases.Page(env.Style(c.Verbose), p)
 	}
 	p.Scope = append(p.Scope, table.Substitutions()...)
 	if p.Next = suggest.AfterTable(table, interrupted, c.Verbose); table.Complete() && !releases.Complete() {

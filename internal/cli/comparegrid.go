@@ -60,7 +60,7 @@ func (c *compareCommand) judgeEdit(ctx context.Context, env *environment, table 
 
 // checkGrids adds the results of the grids beside the module of a cell to g.
 func (c *compareCommand) checkGrids(ctx context.Context, env *environment, cell *compare.Cell, results *cache.Cache, g *gridResult) error {
-	loader := env.loader(load.Request{WithControls: true, Search: explorer.Options{Workers: c.Workers, MaxStates: c.MaxStates, Memory: uint64(c.Memory)}})
+	loader := env.Loader(load.Request{WithControls: true, Search: explorer.Options{Workers: c.Workers, MaxStates: c.MaxStates, Memory: uint64(c.Memory)}})
 	grids, err := gridsBeside(ctx, loader, cell)
 	if err != nil {
 		return err

@@ -21,7 +21,7 @@ import (
 // search runs the cells of a table and the surveys of its releases. It skips the cells if the surveys replace them.
 // Cells that a flag asks for come first, so that the surveys cannot use up their time.
 func (c *compareCommand) search(ctx context.Context, env *environment, l *load.Loader, table compare.Table) (_ compare.Releases, hasCells bool, _ error) {
-	needsCells := c.JSON || c.Verbose || c.Strict || c.Output != "" || len(c.values()) > 0
+	needsCells := c.JSON || c.Verbose || c.Strict || c.Output != "" || len(c.Values()) > 0
 	if needsCells {
 		if err := c.fill(ctx, env, l, table); err != nil {
 			return nil, false, err
@@ -35,13 +35,13 @@ func (c *compareCommand) search(ctx context.Context, env *environment, l *load.L
 }
 
 func (c *compareCommand) survey(ctx context.Context, env *environment, l *load.Loader, table compare.Table) (compare.Releases, error) {
-	line := &progress.Line{Out: env.status, Terminal: env.errTTY}
+	line := &progress.Line{Out: env.Status, Terminal: env.ErrIsTerminal}
 	defer line.Clear()
 	checker := &check.Checker{Suite: &l.Suite, Commands: func(load.Target) check.Commands { return suggest.Check{} }}
 	if !c.Quiet {
 		checker.Notify = func(bug check.Notice) { line.Say(bug.Text) }
 	}
-	releases, err := table.Survey(ctx, checker, c.values(), func(cell *compare.Cell) func(explorer.Progress) {
+	releases, err := table.Survey(ctx, checker, c.Values(), func(cell *compare.Cell) func(explorer.Progress) {
 		if c.Quiet {
 			return nil
 		}
@@ -57,8 +57,8 @@ func (c *compareCommand) survey(ctx context.Context, env *environment, l *load.L
 func (c *compareCommand) printOnlyReleases(ctx context.Context, env *environment, table compare.Table, releases compare.Releases) error {
 	outcome := judge.Comparison{Unfinished: !releases.Complete(), Interrupted: budget.Err(ctx) == context.Canceled}
 	code := outcome.Code(judge.Options{})
-	p := releases.Page(env.style(c.Verbose), nil)
+	p := releases.Page(env.Style(c.Verbose), nil)
 	p.Scope = append(p.Scope, table.Substitutions()...)
 	p.Next, p.Exit = suggest.AfterFixes(releases), new(int(code))
-	return cmp.Or[error](exit.IO(env.print(p)), exit.Status(code))
+	return cmp.Or[error](exit.IO(env.PrintPage(p)), exit.Status(code))
 }

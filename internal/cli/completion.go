@@ -28,10 +28,10 @@ type completionCommand struct {
 // Run prints the script.
 func (c *completionCommand) Run(env *environment) error {
 	if !slices.Contains(manual.Shells(), c.Shell) {
-		return usage("unsupported shell %s%s; use one of %s", c.Shell, model.Nearest(c.Shell, manual.Shells()),
+		return exit.Usage("unsupported shell %s%s; use one of %s", c.Shell, model.Nearest(c.Shell, manual.Shells()),
 			strings.Join(manual.Shells(), ", "))
 	}
-	return exit.IO(manual.Script(env.out, c.Shell, c.Name))
+	return exit.IO(manual.Script(env.Out, c.Shell, c.Name))
 }
 
 // completeCommand is mc complete, which the completion scripts call.
@@ -47,7 +47,7 @@ func (c *completeCommand) Run(env *environment, k *kong.Kong) error {
 		words = words[1:]
 	}
 	for _, one := range manual.Complete(k.Model, words, env.candidates) {
-		if _, err := fmt.Fprintf(env.out, "%s\t%s\n", one.Word, program.Hint(one.Means)); err != nil {
+		if _, err := fmt.Fprintf(env.Out, "%s\t%s\n", one.Word, program.Hint(one.Means)); err != nil {
 			return exit.IO(err)
 		}
 	}

@@ -17,6 +17,7 @@ import (
 	"mc/internal/base/fileguard"
 	"mc/internal/base/lazyregexp"
 	"mc/internal/base/ownfile"
+	"mc/internal/cli/cmdbase"
 	"mc/internal/cli/exit"
 	"mc/traces/render"
 )
@@ -29,7 +30,7 @@ const viewerName = "index.html"
 // Any other file of the user that is in the way is an error.
 func (env *environment) writeDeck(dir string, slides []render.Slide) error {
 	if len(slides) == 0 {
-		return usage("the comparison has no row for these steps, so there is no slide to write")
+		return exit.Usage("the comparison has no row for these steps, so there is no slide to write")
 	}
 	path := func(n int) string { return filepath.Join(dir, fmt.Sprintf("slide-%03d.svg", n)) }
 	series, err := fileguard.NewSeries(ownfile.Slide, path)
@@ -67,20 +68,20 @@ func (env *environment) writeDeck(dir string, slides []render.Slide) error {
 		return exit.IO(err)
 	}
 
-	notifyRemoved(env.notify, series.Earlier())
+	cmdbase.NotifyRemoved(env.Notify, series.Earlier())
 	if edited != nil {
-		env.notify("kept your edits in " + english.List(edited, "and"))
+		env.Notify("kept your edits in " + english.List(edited, "and"))
 	}
 	summary := fmt.Sprintf("Wrote %s, starting with %s.\n", english.Count(len(slides), "slide"), path(1))
 	if writesViewer {
 		summary += fmt.Sprintf("To present the deck, open %s.\n", viewer)
 	} else {
-		env.notify("kept your own " + viewer + "; to get a page that presents the slides, move that file and write the deck again")
+		env.Notify("kept your own " + viewer + "; to get a page that presents the slides, move that file and write the deck again")
 	}
 	if writesViewer && added != nil {
-		env.notify("the deck also has " + listFiles(added))
+		env.Notify("the deck also has " + cmdbase.ListFiles(added))
 	}
-	_, err = io.WriteString(env.prose, summary)
+	_, err = io.WriteString(env.Prose, summary)
 	return exit.IO(err)
 }
 

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"mc/internal/base/ownfile"
+	"mc/internal/cli/cmdbase"
 	"mc/traces/render"
 )
 
@@ -20,7 +21,7 @@ func writeTextDeck(dir string, texts ...string) error {
 	for _, text := range texts {
 		slides = append(slides, writerOf([]byte("<svg>"+text+"</svg>\n")))
 	}
-	env := &environment{prose: io.Discard, err: io.Discard}
+	env := &environment{&cmdbase.Environment{Prose: io.Discard, Err: io.Discard}}
 	return env.writeDeck(dir, slides)
 }
 

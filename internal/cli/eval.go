@@ -18,6 +18,7 @@ import (
 	"mc/internal/check/load"
 	"mc/internal/check/replay"
 	"mc/internal/check/specfile"
+	"mc/internal/cli/cmdbase"
 	"mc/internal/cli/exit"
 	"mc/internal/cli/repl"
 	"mc/internal/cli/suggest"
@@ -33,8 +34,8 @@ type evalCommand struct {
 	Expression *string `arg:"" optional:"" help:"A TLA+ expression, or a term or predicate for the trace of a Go model (see mc list terms). Put -- before one that starts with a minus sign. If you omit this argument, mc reads expressions and definitions from standard input."`
 
 	Module string `placeholder:"FILE" help:"Use the definitions of this TLA+ module, and the constants of its configuration if it has one."`
-	moduleFlags
-	execFlag
+	cmdbase.ModuleFlags
+	cmdbase.ExecFlag
 	Set     []string      `sep:"none" placeholder:"NAME=VALUE" help:"Set a constant of the module. Write VALUE as you would in a TLC .cfg file. Repeatable."`
 	Trace   string        `placeholder:"FILE" help:"Evaluate in a state of this trace (from mc check -o), with the model that the trace names."`
 	Step    string        `placeholder:"N|all" help:"Evaluate in the state after step N of the trace, or in all of its states. Step 0 is the initial state. An expression with primes is evaluated on step N itself. Default: the last step."`
@@ -61,9 +62,9 @@ func (c *evalCommand) Run(env *environment) error {
 	if err := c.contradictions(); err != nil {
 		return err
 	}
-	e := &evaluation{env: env, timeout: c.Timeout, startBudget: startBudget}
+	e := &evaluation{env: env, timeout: c.Timeout, startBudget: cmdbase.StartBudget}
 	if c.Expression != nil { // Without a prompt to return to, a signal ends the whole command.
-		ctx, stop := interruptible()
+		ctx, stop := cmdbase.Interruptible()
 		defer stop()
 		e.startBudget = func(l budget.Limits) (context.Context, context.CancelFunc) { return budget.Start(ctx, l) }
 	}
@@ -77,7 +78,7 @@ func (c *evalCommand) Run(env *environment) error {
 		}
 	}
 	if c.Expression == nil {
-		return e.loop(repl.NewReader(os.Stdin, env.streams[0]))
+		return e.loop(repl.NewReader(os.Stdin, env.Streams[0]))
 	}
 	return e.print(*c.Expression)
 }
@@ -86,21 +87,21 @@ func (c *evalCommand) contradictions() error {
 	configured := c.Config != "" || len(c.Set) > 0
 	switch x := c.Expression; {
 	case c.Trace != "" && (c.Module != "" || configured || len(c.Library) > 0):
-		return usage("a trace names its own module and constants; use --trace without --module, --config, --library and --set")
+		return exit.Usage("a trace names its own module and constants; use --trace without --module, --config, --library and --set")
 	case c.Trace == "-" && x == nil:
-		return usage("--trace - reads standard input, so the expression must be an argument")
+		return exit.Usage("--trace - reads standard input, so the expression must be an argument")
 	case c.Step != "" && c.Trace == "":
-		return usage("--step requires --trace")
+		return exit.Usage("--step requires --trace")
 	case configured && c.Module == "":
-		return usage("--config and --set require --module")
+		return exit.Usage("--config and --set require --module")
 	case c.Module != "" && !specfile.IsModule(c.Module):
-		return usage("--module %s: name a .tla file", c.Module)
+		return exit.Usage("--module %s: name a .tla file", c.Module)
 	case c.Timeout < 0:
-		return usage("--timeout must not be negative")
+		return exit.Usage("--timeout must not be negative")
 	case x != nil && specfile.IsModule(*x) && filetree.Existing(*x) != "":
-		return usage("%s is a file, not an expression; use --module %s", *x, program.Quote(*x))
+		return exit.Usage("%s is a file, not an expression; use --module %s", *x, program.Quote(*x))
 	case x != nil && strings.HasSuffix(*x, ".json") && filetree.Existing(*x) != "":
-		return usage("%s is a file, not an expression; use --trace %s", *x, program.Quote(*x))
+		return exit.Usage("%s is a file, not an expression; use --trace %s", *x, program.Quote(*x))
 	}
 	return nil
 }
@@ -109,9 +110,9 @@ func (c *evalCommand) contradictions() error {
 func (c *evalCommand) load(e *evaluation) error {
 	ctx, stop := e.startBudget(budget.Limits{Time: c.Timeout, Memory: uint64(c.Memory), Metered: c.Trace == ""})
 	defer stop()
-	req := load.Request{Model: c.Module, Overrides: c.overrides(), Runtime: c.runtime(), Print: e.env.printToStdout()}
+	req := load.Request{Model: c.Module, Overrides: c.Overrides(), Runtime: c.Runtime(), Print: e.env.PrintToStdout()}
 	req.Set, req.Search.Timeout, req.Search.Memory = c.Set, c.Timeout, uint64(c.Memory)
-	loader := e.env.loader(req)
+	loader := e.env.Loader(req)
 	if c.Trace != "" {
 		f, err := replay.Open(ctx, loader, c.Trace)
 		if err != nil {
@@ -133,11 +134,11 @@ func (e *evaluation) selectStep(text string) error {
 	step, err := strconv.Atoi(text)
 	switch {
 	case e.States == nil:
-		return usage("there is no trace; start mc eval with --trace")
+		return exit.Usage("there is no trace; start mc eval with --trace")
 	case text == "all":
 		step = allSteps
 	case err != nil || step < 0 || step >= len(e.States):
-		return usage("the trace has no step %q; use 0 to %d, or all", text, len(e.States)-1)
+		return exit.Usage("the trace has no step %q; use 0 to %d, or all", text, len(e.States)-1)
 	}
 	e.step = step
 	return nil
@@ -166,9 +167,9 @@ func (e *evaluation) printValue(ctx context.Context, x *transition.Expression, s
 	value, err := e.Value(ctx, x, step)
 	switch {
 	case errors.Is(err, stateview.ErrNoState) && e.States == nil:
-		return usage("the expression uses a variable, which has a value only in a state; save a trace with mc check -o, and use --trace")
+		return exit.Usage("the expression uses a variable, which has a value only in a state; save a trace with mc check -o, and use --trace")
 	case errors.Is(err, stateview.ErrNoState):
-		return usage("an expression with primes needs a step, and no step leads to the initial state; select a later step")
+		return exit.Usage("an expression with primes needs a step, and no step leads to the initial state; select a later step")
 	case errors.Is(err, context.Canceled):
 		return exit.WithCode(errors.New("interrupted"), judge.Interrupted)
 	case errors.Is(err, context.DeadlineExceeded):
@@ -176,7 +177,7 @@ func (e *evaluation) printValue(ctx context.Context, x *transition.Expression, s
 	case err != nil:
 		return exit.AddHint(err)
 	}
-	_, err = fmt.Fprintln(e.env.out, prefix+value)
+	_, err = fmt.Fprintln(e.env.Out, prefix+value)
 	return exit.IO(err)
 }
 
@@ -196,9 +197,9 @@ const replHelp = `The up arrow recalls earlier lines, and Ctrl-C discards a line
 // loop evaluates each entry of the input. Unless a person types them, the first error decides the exit code.
 func (e *evaluation) loop(in *repl.Reader) error {
 	if in.Interactive() && e.IsTLA() {
-		fmt.Fprintln(e.env.out, "Type a TLA+ expression or definition, or :help.")
+		fmt.Fprintln(e.env.Out, "Type a TLA+ expression or definition, or :help.")
 	} else if in.Interactive() {
-		fmt.Fprintln(e.env.out, "Type a term or a predicate, or :help.")
+		fmt.Fprintln(e.env.Out, "Type a term or a predicate, or :help.")
 	}
 	var entry string
 	var failure error
@@ -209,7 +210,7 @@ func (e *evaluation) loop(in *repl.Reader) error {
 			continue
 		}
 		if more = err == nil && strings.TrimSpace(line) != ":quit"; err != nil && err != io.EOF {
-			return usage("cannot read standard input: %v", err)
+			return exit.Usage("cannot read standard input: %v", err)
 		}
 		if !more {
 			line = ""
@@ -223,12 +224,12 @@ func (e *evaluation) loop(in *repl.Reader) error {
 			return err
 		}
 		if err != nil {
-			fmt.Fprintf(e.env.err, "mc: %v\n", err)
+			fmt.Fprintf(e.env.Err, "mc: %v\n", err)
 			failure = cmp.Or[error](failure, exit.Status(exit.Code(err)))
 		}
 	}
 	if in.Interactive() {
-		fmt.Fprintln(e.env.out)
+		fmt.Fprintln(e.env.Out)
 		return nil
 	}
 	return failure
@@ -253,12 +254,12 @@ func (e *evaluation) enter(entry string) error {
 	case len(words) == 0, strings.HasPrefix(words[0], `\*`) && !strings.Contains(entry, "\n"):
 		return nil
 	case words[0] == ":help":
-		_, err := io.WriteString(e.env.out, e.language()+replHelp)
+		_, err := io.WriteString(e.env.Out, e.language()+replHelp)
 		return exit.IO(err)
 	case words[0] == ":step":
 		return e.selectStep(strings.Join(words[1:], " "))
 	case words[0][0] == ':':
-		return usage("unknown command %s; type :help", words[0])
+		return exit.Usage("unknown command %s; type :help", words[0])
 	}
 	if defined, err := e.Define(entry); defined {
 		return err

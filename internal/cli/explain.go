@@ -9,6 +9,7 @@ import (
 
 	"mc/internal/base/program"
 	"mc/internal/check/suite"
+	"mc/internal/cli/cmdbase"
 	"mc/internal/cli/exit"
 	"mc/internal/report/judge"
 	"mc/internal/teaching/explain"
@@ -33,7 +34,7 @@ type whyCommand struct {
 type article struct {
 	JSON bool `name:"json" help:"Print the full explanation as JSON (schema mc.explain/2)."`
 
-	cacheFlags
+	cmdbase.CacheFlags
 }
 
 // Run gathers the article and prints it.
@@ -55,28 +56,28 @@ func (c *article) tell(env *environment, topic string, full bool) error {
 	l.Commands, l.Hints = commandsFor, explainHints()
 	article, found := l.Find(topic)
 	if (!found || article.Match == explain.MatchGuess) && isLogPath(topic) {
-		return usage("%q is a path, but this command explains one log line or topic; to check log files for data loss, pass them to mc validate", topic)
+		return exit.Usage("%q is a path, but this command explains one log line or topic; to check log files for data loss, pass them to mc validate", topic)
 	}
 	if !found && article.Match == explain.MatchUnknown {
-		return usage("unknown message: mc does not know it and cannot tell whether it indicates a problem; to check broker logs for data loss, pass them to mc validate")
+		return exit.Usage("unknown message: mc does not know it and cannot tell whether it indicates a problem; to check broker logs for data loss, pass them to mc validate")
 	}
 	if !found {
-		return usage("no explanation for %q%s; for valid names, run mc list specs|properties|actions|constants|glossary. For a log line, metric or error, run mc why TEXT", topic, l.Suggest(topic))
+		return exit.Usage("no explanation for %q%s; for valid names, run mc list specs|properties|actions|constants|glossary. For a log line, metric or error, run mc why TEXT", topic, l.Suggest(topic))
 	}
 	for _, sense := range env.several(topic) {
-		article.Senses = append(article.Senses, explain.Sense{Is: sense.Is, Ask: commandFor(sense)})
+		article.Senses = append(article.Senses, explain.Sense{Is: sense.Is, Ask: cmdbase.CommandFor(sense)})
 	}
 	if !full && !c.JSON {
-		if err := c.validateCache(); err != nil {
+		if err := c.ValidateCache(); err != nil {
 			return err
 		}
-		return exit.IO(article.Summary(env.guide, bool(env.colors), env.columns))
+		return exit.IO(article.Summary(env.Guide, bool(env.Colors), env.Columns))
 	}
-	kept, err := c.openCache(env)
+	kept, err := c.OpenCache(env.Environment)
 	if err != nil {
 		return err
 	}
-	ctx, stop := interruptible()
+	ctx, stop := cmdbase.Interruptible()
 	defer stop()
 	err = article.Tell(ctx, kept, runtime.GOMAXPROCS(0))
 	switch {
@@ -86,9 +87,9 @@ func (c *article) tell(env *environment, topic string, full bool) error {
 		return exit.Fault(err)
 	}
 	if c.JSON {
-		return exit.IO(article.JSON(env.out))
+		return exit.IO(article.JSON(env.Out))
 	}
-	return exit.IO(article.Text(env.guide, bool(env.colors), env.columns))
+	return exit.IO(article.Text(env.Guide, bool(env.Colors), env.Columns))
 }
 
 func explainHints() explain.Hints {
@@ -132,20 +133,4 @@ func (env *environment) several(name string) []suite.Sense {
 		return nil
 	}
 	return all
-}
-
-// commandFor is the command that asks for one of the things that a name means.
-func commandFor(s suite.Sense) string {
-	switch {
-	case s.Spec != "":
-		return program.Hint("mc check ") + s.Spec
-	case s.Set != "":
-		return program.Hint("mc check --model ") + s.Model + " --set " + s.Set
-	case s.Model != "":
-		return program.Hint("mc check --model ") + s.Model
-	}
-	if number, is := strings.CutPrefix(s.Ref, suite.Proposals+"-"); is {
-		return program.Hint("mc list specs --kip ") + number
-	}
-	return program.Hint("mc list specs --ticket ") + s.Ref
 }

@@ -20,6 +20,7 @@ import (
 	"mc/internal/check/load"
 	"mc/internal/check/replay"
 	"mc/internal/check/specfile"
+	"mc/internal/cli/cmdbase"
 	"mc/internal/cli/exit"
 	"mc/internal/cli/outfile"
 	"mc/internal/cli/repl"
@@ -32,8 +33,8 @@ import (
 type exploreCommand struct {
 	What string `arg:"" optional:"" help:"Spec, TLA+ module, model or trace file (from mc check -o) to open. If you omit this argument, you can choose a spec in the browser."`
 
-	modelFlags
-	execFlag
+	cmdbase.ModelFlags
+	cmdbase.ExecFlag
 
 	Text    bool        `help:"Explore in the terminal instead of a browser."`
 	Port    *int        `placeholder:"N" help:"Port to listen on at 127.0.0.1, or 0 for any free port. Default: 8966 if it is free."`
@@ -54,10 +55,10 @@ func (c *exploreCommand) Run(env *environment) error {
 		return err
 	}
 	if c.Output != "" {
-		if err := env.protect(c); err != nil { // The engine may be a default.
+		if err := env.Protect(c); err != nil { // The engine may be a default.
 			return err
 		}
-		return c.write(env, web.New(&env.Suite, version()))
+		return c.write(env, web.New(&env.Suite, cmdbase.Version()))
 	}
 	// The explorer waits for input, so a signal must still end the process.
 	ctx, stop := budget.Start(context.Background(), budget.Limits{Memory: cmp.Or(uint64(c.Memory), explorer.DefaultMemory().Bytes), Metered: true})
@@ -81,32 +82,32 @@ func (c *exploreCommand) Run(env *environment) error {
 
 // terminal is where an exploration in text is shown.
 func (env *environment) terminal() web.Terminal {
-	return web.Terminal{Out: env.prose, Color: bool(env.colors), Width: env.columns, Typed: term.IsTerminal(os.Stdin), Save: env.saveExport}
+	return web.Terminal{Out: env.Prose, Color: bool(env.Colors), Width: env.Columns, Typed: term.IsTerminal(os.Stdin), Save: env.SaveExport}
 }
 
 func (c *exploreCommand) contradictions() error {
 	switch {
 	case c.Text && c.Output != "":
-		return usage("--text and -o %s cannot be used together", c.Output)
-	case c.overrides().ChangesCheck() && c.opensTrace():
-		return usage("a trace names its own module and configuration; remove %s, or pass it to mc replay", suggest.Flags(c.overrides()))
-	case c.overrides().ChangesCheck() && c.What == "":
-		return usage("%s applies to a TLA+ module; name the module to explore", suggest.Flags(c.overrides()))
+		return exit.Usage("--text and -o %s cannot be used together", c.Output)
+	case c.Overrides().ChangesCheck() && c.opensTrace():
+		return exit.Usage("a trace names its own module and configuration; remove %s, or pass it to mc replay", suggest.Flags(c.Overrides()))
+	case c.Overrides().ChangesCheck() && c.What == "":
+		return exit.Usage("%s applies to a TLA+ module; name the module to explore", suggest.Flags(c.Overrides()))
 	case c.changesModel() && c.opensTrace():
-		return usage("a trace has its own mode and constants, so --mode (--as), --release, --set, --without and the flags for sizes and faults " +
+		return exit.Usage("a trace has its own mode and constants, so --mode (--as), --release, --set, --without and the flags for sizes and faults " +
 			"do not apply; remove the flag, or compare the trace with mc replay")
 	case c.changesModel() && c.Output != "":
-		return usage("-o exports the explorer with all built-in specs; remove the flags that change the model")
+		return exit.Usage("-o exports the explorer with all built-in specs; remove the flags that change the model")
 	case c.Engine != "" && c.Output == "":
-		return usage("--engine requires -o")
+		return exit.Usage("--engine requires -o")
 	case c.Output != "" && c.What != "":
-		return usage("-o exports the explorer with all built-in specs and takes no argument; remove %s", c.What)
+		return exit.Usage("-o exports the explorer with all built-in specs and takes no argument; remove %s", c.What)
 	case c.Output != "" && c.Engine == "":
-		return usage("-o %s requires the WebAssembly build of mc: keep mc.wasm and wasm_exec.js from the release archive beside the executable, "+
+		return exit.Usage("-o %s requires the WebAssembly build of mc: keep mc.wasm and wasm_exec.js from the release archive beside the executable, "+
 			"or run GOOS=js GOARCH=wasm go build -o mc.wasm ./cmd/mc, copy "+
 			"\"$(go env GOROOT)/lib/wasm/wasm_exec.js\" to the same directory, and pass --engine mc.wasm", c.Output)
 	case c.port() < 0 || c.port() > 65535:
-		return usage("invalid --port %d; use 1 to 65535, or 0 for any free port", c.port())
+		return exit.Usage("invalid --port %d; use 1 to 65535, or 0 for any free port", c.port())
 	}
 	return nil
 }
@@ -117,25 +118,25 @@ const defaultPort = 8966
 func (c *exploreCommand) port() int { return *cmp.Or(c.Port, new(defaultPort)) }
 
 func (c *exploreCommand) changesModel() bool {
-	return c.versionFlags != versionFlags{} || len(c.Set)+len(c.Without)+len(c.values()) > 0
+	return c.VersionFlags != cmdbase.VersionFlags{} || len(c.Set)+len(c.Without)+len(c.Values()) > 0
 }
 
 // engine returns an explorer that opens at the spec, model or trace of the command line.
 func (c *exploreCommand) engine(ctx context.Context, env *environment) (*web.Engine, error) {
-	req := overrideFlags{modelFlags: c.modelFlags}.request("", c.What)
-	req.Runtime = c.runtime()
+	req := cmdbase.OverrideFlags{ModelFlags: c.ModelFlags}.Request("", c.What)
+	req.Runtime = c.Runtime()
 	if _, isModel := env.Models.Find(c.What); isModel {
 		req.Names, req.Model = nil, c.What
 	}
-	req = env.withDefaultMode(req)
+	req = env.WithDefaultMode(req)
 	env.Suite.WarnsOfMistakes = true
-	loader := env.loader(req)
-	e := web.New(loader.SuiteWith(ctx), version())
+	loader := env.Loader(req)
+	e := web.New(loader.SuiteWith(ctx), cmdbase.Version())
 	e.Workers, e.Memory, e.Command = c.Workers, uint64(c.Memory), shown
 	switch {
-	case selectsNothing(req) && c.changesModel():
-		return nil, validateRequest("explore", req)
-	case selectsNothing(req):
+	case cmdbase.SelectsNothing(req) && c.changesModel():
+		return nil, cmdbase.ValidateRequest("explore", req)
+	case cmdbase.SelectsNothing(req):
 		return e, nil
 	case !c.opensTrace():
 		return e, c.openSpec(loader, e)
@@ -159,7 +160,7 @@ func (c *exploreCommand) openSpec(loader *load.Loader, e *web.Engine) error {
 		return err
 	}
 	if n := len(selection.Targets); n != 1 {
-		return usage("%s contains %d specs; name the one to explore", c.What, n)
+		return exit.Usage("%s contains %d specs; name the one to explore", c.What, n)
 	}
 	t := selection.Targets[0]
 	e.Opening = &web.Opening{Place: web.Place{Spec: t.Spec.Name}}
@@ -179,21 +180,21 @@ func (c *exploreCommand) openSpec(loader *load.Loader, e *web.Engine) error {
 
 // serve answers the page until the process is interrupted.
 func (c *exploreCommand) serve(env *environment, e *web.Engine) error {
-	ctx, stop := interruptible()
+	ctx, stop := cmdbase.Interruptible()
 	defer stop()
 	server, err := e.Listen(c.port())
 	if err != nil && c.Port == nil {
 		server, err = e.Listen(0)
 	}
 	if err != nil {
-		return usage("cannot listen on port %d: %v; choose another --port, or use --text", c.port(), err)
+		return exit.Usage("cannot listen on port %d: %v; choose another --port, or use --text", c.port(), err)
 	}
-	if _, err := fmt.Fprintf(env.prose, "Explorer running at %s (press Ctrl-C to stop)\n", server.URL); err != nil {
+	if _, err := fmt.Fprintf(env.Prose, "Explorer running at %s (press Ctrl-C to stop)\n", server.URL); err != nil {
 		return exit.IO(err)
 	}
 	if c.Open {
 		if err := visit(server.URL); err != nil {
-			fmt.Fprintf(env.err, "mc: cannot start a browser (%v); open the URL above manually\n", err)
+			fmt.Fprintf(env.Err, "mc: cannot start a browser (%v); open the URL above manually\n", err)
 		}
 	}
 	return server.Serve(ctx)
@@ -216,14 +217,14 @@ func visit(url string) error {
 func (c *exploreCommand) write(env *environment, e *web.Engine) error {
 	engine, err := bounded.ReadFile(c.Engine, 256*bounded.MiB)
 	if err != nil {
-		return usage("--engine: %v", err)
+		return exit.Usage("--engine: %v", err)
 	}
 	if !ownfile.IsWebAssembly(engine) {
-		return usage("--engine: %s is not a WebAssembly module; build one with GOOS=js GOARCH=wasm go build -o mc.wasm ./cmd/mc", c.Engine)
+		return exit.Usage("--engine: %s is not a WebAssembly module; build one with GOOS=js GOARCH=wasm go build -o mc.wasm ./cmd/mc", c.Engine)
 	}
 	loader, err := bounded.ReadFile(filepath.Join(filepath.Dir(c.Engine), "wasm_exec.js"), bounded.MiB)
 	if err != nil {
-		return usage("--engine %s requires wasm_exec.js from the same Go version in its directory: %v; copy \"$(go env GOROOT)/lib/wasm/wasm_exec.js\" there", c.Engine, err)
+		return exit.Usage("--engine %s requires wasm_exec.js from the same Go version in its directory: %v; copy \"$(go env GOROOT)/lib/wasm/wasm_exec.js\" there", c.Engine, err)
 	}
 	if !outfile.IsStream(c.Output) && !strings.EqualFold(filepath.Ext(c.Output), ".html") {
 		return exit.IO(e.ExportSite(c.Output, engine, loader))
@@ -232,5 +233,5 @@ func (c *exploreCommand) write(env *environment, e *web.Engine) error {
 	if err != nil {
 		return exit.IO(err)
 	}
-	return env.createVerbatim(c.Output, page)
+	return env.CreateVerbatim(c.Output, page)
 }

@@ -12,6 +12,7 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"path"
 	"path/filepath"
 	"reflect"
 	"strings"
@@ -28,17 +29,18 @@ import (
 // without effect.
 func TestEveryFlagIsRead(t *testing.T) {
 	testtier.Long(t) // go list -export runs the compiler.
-	cli, read := typed(t)
-	seen := map[string]bool{}
+	packages, read := typed(t)
+	seen := map[reflect.Type]bool{}
 	for _, command := range leaves(reflect.TypeFor[commands]()) {
 		structs(command.Type, seen)
 	}
 	flags := 0
-	for name := range seen {
-		s := cli.Scope().Lookup(name).Type().Underlying().(*types.Struct)
+	for group := range seen {
+		name := group.Name()
+		s := packages[group.PkgPath()].Scope().Lookup(name).Type().Underlying().(*types.Struct)
 		for i := range s.NumFields() {
 			if f := s.Field(i); !f.Embedded() && s.Tag(i) != "" {
-				if flags++; !read[f] {
+				if flags++; !read(f) {
 					t.Errorf("nothing reads %s of %s", f.Name(), name)
 				}
 			}
@@ -64,12 +66,12 @@ func leaves(of reflect.Type) (all []reflect.StructField) {
 	return all
 }
 
-// structs collects the names of the types that a command is made of.
-func structs(command reflect.Type, names map[string]bool) {
-	names[command.Name()] = true
+// structs collects the types that a command is made of.
+func structs(command reflect.Type, seen map[reflect.Type]bool) {
+	seen[command] = true
 	for f := range command.Fields() {
 		if f.Anonymous && f.Type.Kind() == reflect.Struct {
-			structs(f.Type, names)
+			structs(f.Type, seen)
 		}
 	}
 }
@@ -143,39 +145,48 @@ func tagged(command reflect.Type) (all []reflect.StructField) {
 		switch {
 		case f.Anonymous && f.Type.Kind() == reflect.Struct:
 			all = append(all, tagged(f.Type)...)
-		case f.Tag != "":
+		case f.Tag != "" && f.Tag.Get("kong") != "-":
 			all = append(all, f)
 		}
 	}
 	return all
 }
 
-// typed checks the types of this package, tests apart, and tells which fields
-// its code uses.
-func typed(t *testing.T) (cli *types.Package, read map[types.Object]bool) {
+// typed type-checks the packages that declare flags. read reports whether one of them selects a field.
+func typed(t *testing.T) (packages map[string]*types.Package, read func(types.Object) bool) {
 	t.Helper()
-	sources, err := build.ImportDir(".", 0)
-	if err != nil {
-		t.Fatal(err)
-	}
-	fset, files := token.NewFileSet(), []*ast.File(nil)
-	for _, path := range sources.GoFiles {
-		file, err := parser.ParseFile(fset, path, nil, parser.SkipObjectResolution)
+	fset := token.NewFileSet()
+	info := &types.Info{Selections: map[*ast.SelectorExpr]*types.Selection{}}
+	c := types.Config{Importer: importer.ForCompiler(fset, "gc", exports(t))}
+	packages = map[string]*types.Package{}
+	for _, dir := range []string{".", "checkcmd", "cmdbase"} {
+		sources, err := build.ImportDir(dir, 0)
 		if err != nil {
 			t.Fatal(err)
 		}
-		files = append(files, file)
+		var files []*ast.File
+		for _, name := range sources.GoFiles {
+			file, err := parser.ParseFile(fset, filepath.Join(dir, name), nil, parser.SkipObjectResolution)
+			if err != nil {
+				t.Fatal(err)
+			}
+			files = append(files, file)
+		}
+		name := path.Join("mc/internal/cli", dir)
+		if packages[name], err = c.Check(name, fset, files, info); err != nil {
+			t.Fatal(err)
+		}
 	}
-	info := &types.Info{Selections: map[*ast.SelectorExpr]*types.Selection{}}
-	c := types.Config{Importer: importer.ForCompiler(fset, "gc", exports(t))}
-	if cli, err = c.Check("mc/internal/cli", fset, files, info); err != nil {
-		t.Fatal(err)
+	// A field has one object in its own package, and another one in its importers.
+	identity := func(o types.Object) string {
+		at := fset.Position(o.Pos())
+		return fmt.Sprint(filepath.Base(at.Filename), at.Line, o.Name())
 	}
-	read = map[types.Object]bool{}
+	selected := map[string]bool{}
 	for _, s := range info.Selections {
-		read[s.Obj()] = true
+		selected[identity(s.Obj())] = true
 	}
-	return cli, read
+	return packages, func(o types.Object) bool { return selected[identity(o)] }
 }
 
 // exports finds the compiled form of what this package imports.
@@ -199,13 +210,13 @@ func TestCodeOf(t *testing.T) {
 		err  error
 		want judge.Code
 	}{
-		{usage("no such thing"), judge.Usage},
+		{exit.Usage("no such thing"), judge.Usage},
 		{exit.IO(io.ErrShortWrite), judge.IO},
 		{exit.Fault(&explorer.ModelError{Model: "m", Detail: "overflow"}), judge.Fault},
 		{fmt.Errorf("t.json: %w", &explorer.ModelError{Model: "m", Detail: "panic: boo"}), judge.Fault},
 		{fmt.Errorf("t.json: %w", &traces.Divergence{Step: 3}), judge.Fault},
 		{&traces.FileError{Where: "line 1"}, judge.Usage},
-		{errors.Join(usage("a"), usage("b")), judge.Usage},
+		{errors.Join(exit.Usage("a"), exit.Usage("b")), judge.Usage},
 	} {
 		if got := exit.Code(tc.err); got != tc.want {
 			t.Errorf("%v: code %d, want %d", tc.err, got, tc.want)

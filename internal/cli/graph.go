@@ -8,6 +8,7 @@ import (
 
 	"mc/internal/check/load"
 	"mc/internal/check/replay"
+	"mc/internal/cli/cmdbase"
 	"mc/internal/cli/exit"
 	"mc/internal/report/graph"
 	"mc/internal/report/judge"
@@ -19,10 +20,10 @@ type graphCommand struct {
 	Spec  string   `arg:"" optional:"" name:"spec" help:"A spec file, a TLA+ module, or the name of a built-in spec (see mc list specs)."`
 	Model string   `placeholder:"NAME" help:"Draw a built-in model with its default settings instead of a spec file (see mc list models)."`
 	Check []string `name:"check" placeholder:"PROPERTY" help:"Comma-separated properties whose violations to highlight, or \"none\". If a property is a goal to reach, mc highlights the states that satisfy it."`
-	modelFlags
-	predicateFlags
-	execFlag
-	limitFlags
+	cmdbase.ModelFlags
+	cmdbase.PredicateFlags
+	cmdbase.ExecFlag
+	cmdbase.LimitFlags
 
 	Around    string `placeholder:"TRACE" help:"Draw only a trace and the states near it. TRACE is a trace file, or a built-in spec that produces a counterexample. Use - to read the trace from standard input."`
 	Steps     *int   `placeholder:"K" help:"With --around, include states up to K steps from the trace. Default: 1."`
@@ -61,7 +62,7 @@ func (c *graphCommand) Run(env *environment) error {
 		return err
 	}
 	var g *graph.Graph
-	err = c.withinLimits(func(ctx context.Context) (err error) {
+	err = c.WithinLimits(func(ctx context.Context) (err error) {
 		g, err = c.graph(ctx, env)
 		return err
 	})
@@ -69,12 +70,12 @@ func (c *graphCommand) Run(env *environment) error {
 		return err
 	}
 	if g.Note = c.note(g); g.Note != "" {
-		fmt.Fprintf(env.err, "mc: %s\n", g.Note)
+		fmt.Fprintf(env.Err, "mc: %s\n", g.Note)
 	}
 	if c.Output != "" {
-		err = env.create(c.Output, func(f io.Writer) error { return write(g, f) })
+		err = env.Create(c.Output, func(f io.Writer) error { return write(g, f) })
 	} else {
-		err = exit.IO(write(g, env.out))
+		err = exit.IO(write(g, env.Out))
 	}
 	if err == nil && c.Strict && g.Cut {
 		return exit.Status(judge.Inconclusive)
@@ -108,26 +109,26 @@ func (c *graphCommand) contradictions() error {
 	around := c.Around != ""
 	switch {
 	case around && c.Spec != "":
-		return usage("cannot use both --around and the spec %s, because the trace already specifies its model; remove one of them", c.Spec)
-	case around && len(c.values()) > 0:
-		return usage("--around reads the constants from the trace; remove the flags for sizes and faults")
+		return exit.Usage("cannot use both --around and the spec %s, because the trace already specifies its model; remove one of them", c.Spec)
+	case around && len(c.Values()) > 0:
+		return exit.Usage("--around reads the constants from the trace; remove the flags for sizes and faults")
 	case around && (c.Model != "" || c.Mode != "" || c.request().ChangesCheck()):
-		return usage("--around reads the model, constants and property from the trace; remove --model, --as, --mode, --release, --set, --check, --without, --never, --goal, --config and --library")
-	case !around && len(c.Set) == 0 && selectsNothing(c.request()):
-		return usage("nothing to draw; name a spec (mc list specs), a model (--model, mc list models) or a trace (--around)")
+		return exit.Usage("--around reads the model, constants and property from the trace; remove --model, --as, --mode, --release, --set, --check, --without, --never, --goal, --config and --library")
+	case !around && len(c.Set) == 0 && cmdbase.SelectsNothing(c.request()):
+		return exit.Usage("nothing to draw; name a spec (mc list specs), a model (--model, mc list models) or a trace (--around)")
 	case c.Steps != nil && !around:
-		return usage("--steps requires --around; add --around TRACE or remove --steps")
+		return exit.Usage("--steps requires --around; add --around TRACE or remove --steps")
 	case c.Steps != nil && (*c.Steps < 0 || *c.Steps > mostAway):
-		return usage("--steps must be 0..%d, got %d", mostAway, *c.Steps)
+		return exit.Usage("--steps must be 0..%d, got %d", mostAway, *c.Steps)
 	case c.MaxStates != nil && (*c.MaxStates < 1 || *c.MaxStates > mostDrawn):
-		return usage("--max-states must be 1..%d, got %d", mostDrawn, *c.MaxStates)
+		return exit.Usage("--max-states must be 1..%d, got %d", mostDrawn, *c.MaxStates)
 	}
 	return nil
 }
 
 func (c *graphCommand) request() load.Request {
-	req := overrideFlags{modelFlags: c.modelFlags, predicateFlags: c.predicateFlags, Check: c.Check}.request(c.Model, c.Spec)
-	req.Runtime, req.Search = c.runtime(), c.search()
+	req := cmdbase.OverrideFlags{ModelFlags: c.ModelFlags, PredicateFlags: c.PredicateFlags, Check: c.Check}.Request(c.Model, c.Spec)
+	req.Runtime, req.Search = c.Runtime(), c.Search()
 	return req
 }
 
@@ -137,7 +138,7 @@ func (c *graphCommand) graph(ctx context.Context, env *environment) (*graph.Grap
 		return c.around(ctx, env)
 	}
 	env.Suite.WarnsOfMistakes = true
-	p, err := env.loadOne(ctx, "draw", c.request())
+	p, err := env.LoadOne(ctx, "draw", c.request())
 	if err != nil {
 		return nil, err
 	}
@@ -151,7 +152,7 @@ func (c *graphCommand) graph(ctx context.Context, env *environment) (*graph.Grap
 
 // around collects the states of a trace and those near it.
 func (c *graphCommand) around(ctx context.Context, env *environment) (*graph.Graph, error) {
-	loader := env.loader(c.request())
+	loader := env.Loader(c.request())
 	f, err := replay.Open(ctx, loader, c.Around)
 	if err != nil {
 		return nil, exit.Trace(c.Around, err)

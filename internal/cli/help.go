@@ -29,7 +29,7 @@ const (
 type helpPage struct{ page.Writer }
 
 func (env *environment) newHelpPage() *helpPage {
-	return &helpPage{page.Writer{Width: min(cmp.Or(env.columns, helpWidth), helpWidth)}}
+	return &helpPage{page.Writer{Width: min(cmp.Or(env.Columns, helpWidth), helpWidth)}}
 }
 
 // printHelp prints the help of the selected command, or the overview.
@@ -41,7 +41,7 @@ func (env *environment) printHelp(_ kong.HelpOptions, ctx *kong.Context) error {
 	} else {
 		p.overview(ctx.Model.Node, env.helpText())
 	}
-	_, err := io.WriteString(env.out, p.String())
+	_, err := io.WriteString(env.Out, p.String())
 	return err
 }
 
@@ -52,7 +52,7 @@ var helpTopics = map[string]func(*helpPage, helpText){"exit-codes": (*helpPage).
 func (env *environment) printTopic(write func(*helpPage, helpText)) error {
 	p := env.newHelpPage()
 	write(p, env.helpText())
-	_, err := io.WriteString(env.out, p.String())
+	_, err := io.WriteString(env.Out, p.String())
 	return exit.IO(err)
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"mc/internal/check/suite"
 	"mc/internal/cli/cireport"
+	"mc/internal/cli/cmdbase"
 	"mc/internal/report/judge"
 )
 
@@ -31,7 +32,7 @@ Inv == s # {0}
 func workspace(t *testing.T, files map[string]string) {
 	t.Helper()
 	t.Chdir(t.TempDir())
-	t.Setenv(cacheDir, off)
+	t.Setenv(cmdbase.CacheDir, cmdbase.Off)
 	for _, name := range []string{cireport.StepSummary, "GITHUB_WORKSPACE", "GITHUB_WORKFLOW_REF"} {
 		t.Setenv(name, "")
 	}

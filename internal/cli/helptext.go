@@ -2,23 +2,16 @@ package cli
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/alecthomas/kong"
 
-	"mc/explorer"
-	"mc/internal/base/program"
 	"mc/internal/check/specfile"
-	"mc/internal/cli/cireport"
-	"mc/internal/cli/manual"
 	"mc/internal/forensics/assess"
 	"mc/internal/forensics/validate"
 	"mc/internal/report/judge"
 	"mc/internal/teaching/lesson"
-	"mc/traces/render"
 )
 
 // helpFile is the optional file among a program's specs that adapts the help to its models.
@@ -75,7 +68,7 @@ func (env *environment) adaptHelp(root *kong.Node) {
 			_, err := assess.Read(&env.Suite)
 			command.Hidden = err != nil
 		case "compare", "init":
-			command.Hidden = env.modes() == nil
+			command.Hidden = env.Modes() == nil
 		case "learn":
 			book, err := lesson.Open(&env.Suite)
 			command.Hidden = err != nil || len(book.Lessons) == 0
@@ -177,66 +170,4 @@ var commandExits = map[string]map[judge.Code]string{
 	"translate":   {judge.Unmet: "a translation is not up to date (with --check)", judge.BadModule: "error in the algorithm"},
 	"cert new":    {judge.Inconclusive: "stopped at a limit"},
 	"cert verify": {judge.Unmet: "the results differ", judge.Inconclusive: "stopped at a limit"},
-}
-
-// programVariables returns the values that kong inserts into defaults, and the text of --version.
-func programVariables() kong.Vars {
-	return kong.Vars{"program": program.Name(), "version": program.Name() + " " + version()}
-}
-
-// expandHelp replaces the ${name} references in the help of flags and arguments.
-// These long texts are not kong.Vars, because kong parses every variable again for each flag.
-func (env *environment) expandHelp(k *kong.Kong) error {
-	references := strings.NewReplacer(
-		"${modes}", env.modeHelp(),
-		"${formats}", strings.Join(render.Names(), ", "),
-		"${shells}", strings.Join(manual.Shells(), ", "),
-		"${reports}", cireport.Help(),
-		"${stores}", storeHelp(explorer.Stores()),
-		"${searches}", searchHelp(explorer.Searches()),
-	)
-	return kong.Visit(k.Model, func(node kong.Visitable, next kong.Next) error {
-		if value, ok := node.(*kong.Value); ok {
-			value.Help = references.Replace(value.Help)
-		}
-		return next(nil)
-	})
-}
-
-// modeHelp lists the program's modes with their summaries.
-func (env *environment) modeHelp() string {
-	catalog := env.modes()
-	if catalog == nil {
-		return "This program has no modes"
-	}
-	var summaries []string
-	for _, m := range catalog.Modes {
-		summaries = append(summaries, m.Name+": "+m.Summary)
-	}
-	return strings.Join(summaries, "; ")
-}
-
-// storeHelp and searchHelp describe what there is, the default first.
-func storeHelp(stores []explorer.Store) string {
-	lines := make([]string, len(stores))
-	for i, s := range stores {
-		lines[i] = fmt.Sprintf("%q %s", s.Name, s.Doc)
-	}
-	return strings.Join(lines, ". ") + ". Default: " + stores[0].Name
-}
-
-func searchHelp(searches []explorer.Search) string {
-	var lines, shortest []string
-	for _, s := range searches {
-		line := s.Name
-		if !strings.HasPrefix(s.Doc, s.Name) {
-			line += " (" + s.Doc + ")"
-		}
-		lines = append(lines, line)
-		if s.Shortest {
-			shortest = append(shortest, s.Name)
-		}
-	}
-	return strings.Join(lines, ", ") + ". Default: " + searches[0].Name +
-		". Only " + strings.Join(shortest, " and ") + " guarantees a shortest trace"
 }

@@ -19,6 +19,7 @@ import (
 
 	"mc/internal/check/registry"
 	"mc/internal/check/suite"
+	"mc/internal/cli/cmdbase"
 	"mc/internal/report/judge"
 	"mc/internal/test/testtier"
 	"mc/model"
@@ -181,7 +182,7 @@ func TestNoOverrideIsIgnored(t *testing.T) {
 }
 
 func TestEveryCommandWithASpecIsInTheTable(t *testing.T) {
-	env := newEnvironment(suite.Suite{}, nil, io.Discard, io.Discard)
+	env := &environment{cmdbase.NewEnvironment(suite.Suite{}, nil, io.Discard, io.Discard)}
 	for _, command := range env.parser(&commands{}, nil).Model.Leaves(true) {
 		takesSpec := slices.ContainsFunc(command.Positional, func(v *kong.Value) bool { return v.Name == "spec" || v.Name == "trace" })
 		listed := slices.ContainsFunc(loadingCommands, func(c struct{ line, loads string }) bool { return strings.HasPrefix(c.line, command.Path()+" ") })

@@ -1,21 +1,11 @@
 package cli
 
 import (
-	"cmp"
 	"os"
 	"path/filepath"
 	"runtime/debug"
 	"strings"
 )
-
-// moduleVersion returns the version of the code that was built. Under a replace
-// directive, the required version is only a placeholder.
-func moduleVersion(m debug.Module) string {
-	if m.Replace != nil {
-		m = *m.Replace
-	}
-	return cmp.Or(m.Version, "(devel)")
-}
 
 // commitOfMC returns the Git commit from which mc was built, or "" if the build does not record it.
 // A program with its own models records only a commit of its own repository.

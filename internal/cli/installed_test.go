@@ -6,6 +6,7 @@ import (
 	"runtime/debug"
 	"testing"
 
+	"mc/internal/cli/cmdbase"
 	"mc/internal/cli/starter"
 )
 
@@ -15,7 +16,7 @@ func TestModuleVersion(t *testing.T) {
 		"v0.2.0":  {Version: "v0.0.0", Replace: &debug.Module{Version: "v0.2.0"}},
 		"(devel)": {Version: "v0.0.0", Replace: &debug.Module{Path: "../mc"}},
 	} {
-		if got := moduleVersion(m); got != want {
+		if got := cmdbase.ModuleVersion(m); got != want {
 			t.Errorf("version %q, want %q", got, want)
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"mc/internal/base/term"
 	"mc/internal/check/registry"
 	"mc/internal/check/suite"
+	"mc/internal/cli/cmdbase"
 	"mc/internal/cli/exit"
 	"mc/internal/cli/repl"
 	"mc/internal/teaching/web"
@@ -48,7 +49,7 @@ func (k *walk) stroll() error {
 		}
 		if !lines.Scan() {
 			if err := lines.Err(); err != nil {
-				return usage("cannot read the command (the limit is 64 KiB): %v", err)
+				return exit.Usage("cannot read the command (the limit is 64 KiB): %v", err)
 			}
 			return k.say("\n")
 		}
@@ -83,7 +84,7 @@ w: go to the cause    s: print the full state    x: explore other actions from t
 
 // leave goes on from the present step with whatever the reader chooses.
 func (k *walk) leave(lines *bufio.Scanner) error {
-	e := web.New(k.suite, version())
+	e := web.New(k.suite, cmdbase.Version())
 	open, err := e.Trace(k.f, k.name)
 	if err != nil {
 		return exit.Trace("the trace", err)
@@ -183,6 +184,6 @@ func (k *walk) enabled() error {
 }
 
 func (k *walk) say(format string, args ...any) error {
-	_, err := fmt.Fprintf(k.env.prose, format, args...)
+	_, err := fmt.Fprintf(k.env.Prose, format, args...)
 	return exit.IO(err)
 }

@@ -47,25 +47,25 @@ func (c *learnLessonCommand) Run(env *environment) error {
 	l, found := book.Find(c.Name)
 	switch {
 	case !found:
-		return usage("unknown lesson %q%s; run mc learn to list the lessons", c.Name, model.Nearest(c.Name, book.Names()))
+		return exit.Usage("unknown lesson %q%s; run mc learn to list the lessons", c.Name, model.Nearest(c.Name, book.Names()))
 	case c.Exercise != 0 && c.Print:
-		return usage("--exercise and --print cannot be used together")
+		return exit.Usage("--exercise and --print cannot be used together")
 	case c.Exercise != 0:
 		return c.exercise(env, l)
 	case c.Output != "" && !c.Print:
-		return usage("--output requires --exercise or --print")
+		return exit.Usage("--output requires --exercise or --print")
 	}
-	told, err := book.Tell(l, env.columns)
+	told, err := book.Tell(l, env.Columns)
 	if err != nil {
 		return exit.Fault(err)
 	}
 	if c.Print {
 		return c.write(env, func(out io.Writer) error { return lesson.Print(out, told) })
 	}
-	t := &lesson.Teller{Out: env.guide, Color: env.colors, Width: env.columns, Commands: exerciseCommands}
-	if env.columns > 0 && term.IsTerminal(os.Stdin) && !c.All {
-		p := &pager.Pager{Out: env.out, In: bufio.NewReader(os.Stdin), Size: func() (int, int) { return pager.Size(env.streams[0]) }}
-		t.Out = term.Fold(p, env.columns)
+	t := &lesson.Teller{Out: env.Guide, Color: env.Colors, Width: env.Columns, Commands: exerciseCommands}
+	if env.Columns > 0 && term.IsTerminal(os.Stdin) && !c.All {
+		p := &pager.Pager{Out: env.Out, In: bufio.NewReader(os.Stdin), Size: func() (int, int) { return pager.Size(env.Streams[0]) }}
+		t.Out = term.Fold(p, env.Columns)
 		t.Pause = func() error { return p.Wait("Press Enter to see the answer, or type q to quit: ") }
 	}
 	if err := t.Tell(told); !errors.Is(err, io.EOF) {
@@ -82,28 +82,28 @@ func exerciseCommands(name string, n int) []string {
 // list names the lessons; what is of one makes no sense without one.
 func (c *learnLessonCommand) list(env *environment, book *lesson.Book) error {
 	if c.Print || c.Exercise != 0 || c.Output != "" || c.All {
-		return usage("missing lesson name; run mc learn to list the lessons")
+		return exit.Usage("missing lesson name; run mc learn to list the lessons")
 	}
 	if len(book.Lessons) == 0 {
-		_, err := fmt.Fprintln(env.guide, "There are no lessons.")
+		_, err := fmt.Fprintln(env.Guide, "There are no lessons.")
 		return exit.IO(err)
 	}
 	for _, l := range book.Lessons {
-		if _, err := fmt.Fprintf(env.guide, "%-8s  %s\n", l.Name, l.Title); err != nil {
+		if _, err := fmt.Fprintf(env.Guide, "%-8s  %s\n", l.Name, l.Title); err != nil {
 			return exit.IO(err)
 		}
 	}
-	_, err := fmt.Fprintf(env.guide, program.Hint("\nStart the first lesson: mc learn %s\n"), book.Lessons[0].Name)
+	_, err := fmt.Fprintf(env.Guide, program.Hint("\nStart the first lesson: mc learn %s\n"), book.Lessons[0].Name)
 	return exit.IO(err)
 }
 
 // exercise writes the file of an exercise.
 func (c *learnLessonCommand) exercise(env *environment, l *lesson.Lesson) error {
 	if c.Exercise < 1 || c.Exercise > len(l.Exercises) {
-		return usage("lesson %s has no exercise %d (number of exercises: %d)", l.Name, c.Exercise, len(l.Exercises))
+		return exit.Usage("lesson %s has no exercise %d (number of exercises: %d)", l.Name, c.Exercise, len(l.Exercises))
 	}
 	if _, err := os.Stat(c.Output); c.Output != "" && err == nil && !outfile.IsStream(c.Output) {
-		return usage("%s already exists and was not overwritten; choose another file name", c.Output)
+		return exit.Usage("%s already exists and was not overwritten; choose another file name", c.Output)
 	}
 	return c.write(env, func(out io.Writer) error {
 		_, err := io.WriteString(out, l.File(c.Exercise, 0))
@@ -114,9 +114,9 @@ func (c *learnLessonCommand) exercise(env *environment, l *lesson.Lesson) error 
 // write writes to the file that was named, or to standard output.
 func (c *learnLessonCommand) write(env *environment, to func(io.Writer) error) error {
 	if c.Output == "" {
-		return exit.IO(to(env.out))
+		return exit.IO(to(env.Out))
 	}
-	return env.create(c.Output, to)
+	return env.Create(c.Output, to)
 }
 
 // learnCheckCommand is mc learn check.
@@ -131,7 +131,7 @@ func (c *learnCheckCommand) Run(env *environment) error {
 	if err != nil {
 		return err
 	}
-	all, isSingle := book.Submissions(c.Answers, env.notify)
+	all, isSingle := book.Submissions(c.Answers, env.Notify)
 	if !isSingle {
 		return c.printGrades(env, book.GradeAll(context.Background(), all))
 	}
@@ -143,19 +143,19 @@ func (c *learnCheckCommand) Run(env *environment) error {
 		return err
 	}
 	if c.JSON {
-		err = page.JSON(env.out, grade, "  ")
+		err = page.JSON(env.Out, grade, "  ")
 	} else {
-		err = grade.Text(env.guide)
+		err = grade.Text(env.Guide)
 	}
 	return cmp.Or(exit.IO(err), gradeStatus(*grade))
 }
 
 func (c *learnCheckCommand) printGrades(env *environment, grades []lesson.Grade) error {
 	if !c.JSON {
-		return cmp.Or(exit.IO(lesson.Table(env.out, grades)), gradeStatus(grades...))
+		return cmp.Or(exit.IO(lesson.Table(env.Out, grades)), gradeStatus(grades...))
 	}
 	for _, grade := range grades {
-		if err := page.JSON(env.out, grade, ""); err != nil {
+		if err := page.JSON(env.Out, grade, ""); err != nil {
 			return exit.IO(err)
 		}
 	}

@@ -14,6 +14,7 @@ import (
 	"mc/internal/check/registry"
 	"mc/internal/check/specfile"
 	"mc/internal/check/suite"
+	"mc/internal/cli/cmdbase"
 	"mc/internal/cli/exit"
 	"mc/internal/teaching/catalog"
 	"mc/internal/teaching/listing"
@@ -40,7 +41,7 @@ func (env *environment) listNames() []string { return listing.Names(listing.List
 
 // Run prints the list. The default is the catalog, or the specs in a program without a catalog.
 func (c *listCommand) Run(env *environment) error {
-	if err := env.refuseModes("--release", c.Release); err != nil {
+	if err := env.RefuseModes("--release", c.Release); err != nil {
 		return err
 	}
 	if c.What != "" {
@@ -54,20 +55,20 @@ func (c *listCommand) Run(env *environment) error {
 		return err
 	}
 	others := slices.DeleteFunc(env.listNames(), func(name string) bool { return name == c.What })
-	if env.modes() != nil {
+	if env.Modes() != nil {
 		others = slices.Insert(others, 0, "modes")
 	}
-	_, err := fmt.Fprintf(env.guide, "\nCheck a spec: mc check NAME\nOther lists (mc list NAME): %s\n", strings.Join(others, ", "))
+	_, err := fmt.Fprintf(env.Guide, "\nCheck a spec: mc check NAME\nOther lists (mc list NAME): %s\n", strings.Join(others, ", "))
 	return exit.IO(err)
 }
 
 func (c *listCommand) print(env *environment) error {
 	models := env.Models
 	if specfile.IsModule(c.Model) {
-		ctx, stop := interruptible()
+		ctx, stop := cmdbase.Interruptible()
 		defer stop()
 		env.Suite.WarnsOfMistakes = true
-		target, err := env.loadOne(ctx, "list", load.Request{Model: c.Model})
+		target, err := env.LoadOne(ctx, "list", load.Request{Model: c.Model})
 		if err != nil {
 			return err
 		}
@@ -75,11 +76,11 @@ func (c *listCommand) print(env *environment) error {
 	} else if c.Model != "" {
 		entry, ok := models.Find(c.Model)
 		if !ok {
-			return usage("--model %s: unknown model%s; see mc list models", c.Model, env.NoModel(c.Model))
+			return exit.Usage("--model %s: unknown model%s; see mc list models", c.Model, env.NoModel(c.Model))
 		}
 		models = registry.Models{entry}
 	}
-	if catalog := env.modes(); c.What == "modes" && catalog != nil {
+	if catalog := env.Modes(); c.What == "modes" && catalog != nil {
 		return c.listModes(env, catalog)
 	}
 	if c.What == "versions" && !slices.Contains(env.listNames(), c.What) {
@@ -88,7 +89,7 @@ func (c *listCommand) print(env *environment) error {
 	lists := listing.Lists(env.Models)
 	i := slices.IndexFunc(lists, func(l listing.List) bool { return l.Name == c.What })
 	if i < 0 {
-		return usage("unknown list %q%s; choose one of %s", c.What, model.Nearest(c.What, env.listNames()), strings.Join(env.listNames(), ", "))
+		return exit.Usage("unknown list %q%s; choose one of %s", c.What, model.Nearest(c.What, env.listNames()), strings.Join(env.listNames(), ", "))
 	}
 	filter, err := c.filter(lists, lists[i])
 	if err != nil {
@@ -97,34 +98,34 @@ func (c *listCommand) print(env *environment) error {
 	l, err := lists[i].Of(&env.Suite, models, filter)
 	var none *listing.NoImpact
 	if errors.As(err, &none) {
-		return usage("--impact %s: %v", c.Impact, err)
+		return exit.Usage("--impact %s: %v", c.Impact, err)
 	}
 	if err != nil && c.Release != "" {
-		return usage("--release %s: %v; see mc list variants", c.Release, err)
+		return exit.Usage("--release %s: %v; see mc list variants", c.Release, err)
 	}
 	if err != nil {
 		return err
 	}
 	if l.Said != "" {
-		fmt.Fprintf(env.err, "mc: %s\n", l.Said)
+		fmt.Fprintf(env.Err, "mc: %s\n", l.Said)
 	}
 	if l.Left == 0 && *filter != (listing.Filter{}) {
-		fmt.Fprintf(env.err, "mc: no %s match; remove one of these filters: %s\n", c.What, strings.Join(c.given(), ", "))
+		fmt.Fprintf(env.Err, "mc: no %s match; remove one of these filters: %s\n", c.What, strings.Join(c.given(), ", "))
 	}
 	if c.JSON {
-		e := json.NewEncoder(env.out)
+		e := json.NewEncoder(env.Out)
 		e.SetIndent("", "  ")
 		return exit.IO(e.Encode(l.Rows))
 	}
 	browsing := c.What == "specs" && !c.All && c.Model == "" && len(c.given()) == 0
-	if browsing && env.columns > 0 {
+	if browsing && env.Columns > 0 {
 		l.Page = l.Overview(program.Hint("mc list catalog --grep '^GROUP$'"), "--all", "--kip, --ticket or --grep")
 	}
-	if err := exit.IO(l.Page.Text(env.guide, env.columns)); err != nil {
+	if err := exit.IO(l.Page.Text(env.Guide, env.Columns)); err != nil {
 		return err
 	}
-	if sections, _ := catalog.Read(env.Specs); browsing && env.columns == 0 && sections != nil {
-		fmt.Fprintln(env.err, program.Hint("mc: this list includes regression variants; mc list catalog shows one spec for each bug or lesson"))
+	if sections, _ := catalog.Read(env.Specs); browsing && env.Columns == 0 && sections != nil {
+		fmt.Fprintln(env.Err, program.Hint("mc: this list includes regression variants; mc list catalog shows one spec for each bug or lesson"))
 	}
 	return nil
 }
@@ -132,10 +133,10 @@ func (c *listCommand) print(env *environment) error {
 // listModes prints the values of --mode.
 func (c *listCommand) listModes(env *environment, catalog *modes.Catalog) error {
 	if c.JSON || c.Model != "" || len(c.given()) > 0 {
-		return usage("mc list modes takes no flags; remove them")
+		return exit.Usage("mc list modes takes no flags; remove them")
 	}
 	for _, m := range catalog.Modes {
-		fmt.Fprintf(env.out, "%-7s %s\n", m.Name, m.Summary)
+		fmt.Fprintf(env.Out, "%-7s %s\n", m.Name, m.Summary)
 	}
 	return nil
 }
@@ -164,7 +165,7 @@ func (c *listCommand) given() (all []string) {
 func (c *listCommand) filter(lists []listing.List, one listing.List) (*listing.Filter, error) {
 	for _, n := range c.narrowings() {
 		if !slices.Contains(one.Takes, n.by) {
-			return nil, usage("%s %s: this filter does not apply to %s; it applies to %s", n.flag, n.value, one.Name,
+			return nil, exit.Usage("%s %s: this filter does not apply to %s; it applies to %s", n.flag, n.value, one.Name,
 				strings.Join(listing.Taking(lists, n.by), ", "))
 		}
 	}
@@ -175,14 +176,14 @@ func (c *listCommand) filter(lists []listing.List, one listing.List) (*listing.F
 			number = c.Kip
 		}
 		if !proposal.MatchString(c.Kip) {
-			return nil, usage("--kip %s: expected a KIP number, such as 966 or KIP-966", c.Kip)
+			return nil, exit.Usage("--kip %s: expected a KIP number, such as 966 or KIP-966", c.Kip)
 		}
 		f.Proposal = suite.Proposals + "-" + number
 	}
 	if c.Grep != "" {
 		text, err := regexp.Compile("(?i)" + c.Grep)
 		if err != nil {
-			return nil, usage("--grep %s: %s; write a regular expression", c.Grep, strings.TrimPrefix(err.Error(), "error parsing regexp: "))
+			return nil, exit.Usage("--grep %s: %s; write a regular expression", c.Grep, strings.TrimPrefix(err.Error(), "error parsing regexp: "))
 		}
 		f.Text = text
 	}

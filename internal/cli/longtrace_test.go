@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"mc/internal/check/suite"
+	"mc/internal/cli/cmdbase"
 	"mc/internal/report/judge"
 	"mc/internal/test/testtier"
 )
@@ -108,7 +109,7 @@ func TestTracesDoNotStoreTheWorkingDirectory(t *testing.T) {
 		}
 		runLine(t, judge.OK, "replay "+file)
 	}
-	if got := relativeDir(filepath.FromSlash("/tmp/out"), filepath.FromSlash("/home/project")); got != "" {
+	if got := cmdbase.RelativeDir(filepath.FromSlash("/tmp/out"), filepath.FromSlash("/home/project")); got != "" {
 		t.Errorf("a trace outside the project refers to %s", got)
 	}
 }

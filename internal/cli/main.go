@@ -13,10 +13,11 @@ import (
 
 	"github.com/alecthomas/kong"
 
-	"mc/internal/base/fileguard"
 	"mc/internal/base/lazyregexp"
 	"mc/internal/base/program"
 	"mc/internal/check/suite"
+	"mc/internal/cli/checkcmd"
+	"mc/internal/cli/cmdbase"
 	"mc/internal/cli/exit"
 	"mc/internal/cli/tlc/launcher"
 	"mc/internal/report/judge"
@@ -24,7 +25,7 @@ import (
 
 // commands is the grammar of the command line. The parser fills in one command and calls its Run method.
 type commands struct {
-	Check     checkCommand     `cmd:"" help:"Check invariants and liveness properties."`
+	Check     checkcmd.Command `cmd:"" help:"Check invariants and liveness properties."`
 	Compare   compareCommand   `cmd:"" help:"Show which faults each mode of the protocol survives."`
 	Init      initCommand      `cmd:"" help:"Write a spec, or a protocol to edit, and a GitHub workflow that checks it."`
 	Simulate  simulateCommand  `cmd:"" help:"Look for violations in random executions instead of checking every state."`
@@ -67,13 +68,16 @@ func RunProcess(s suite.Suite) {
 
 // Main runs one command line with the models and specs of a suite, and returns the exit code.
 func Main(s suite.Suite, args []string, out, err io.Writer) judge.Code {
-	defer fileguard.Begin()()
-	env := newEnvironment(s, launcher.Arguments(args), out, err)
-	code := env.exitCode(env.runCommand(expandAliases(env.args)))
-	if failure := exit.IO(env.stdout.err); failure != nil && code != exit.Code(failure) {
-		return env.exitCode(failure)
-	}
-	return code
+	return cmdbase.Main(s, launcher.Arguments(args), out, err, runCommandLine)
+}
+
+// environment adds the parser and the help of the whole command line to what every command uses.
+type environment struct{ *cmdbase.Environment }
+
+func runCommandLine(shared *cmdbase.Environment) error {
+	env := &environment{shared}
+	env.ParseStored = env.parseStoredCommand
+	return env.runCommand(expandAliases(env.Args))
 }
 
 // expandAliases rewrites the command lines that stand for flags, such as "help check".
@@ -105,24 +109,24 @@ func (env *environment) runCommand(args []string) (err error) {
 	if topic := helpTopics[args[0]]; topic != nil && slices.Equal(args[1:], []string{"--help"}) {
 		return env.printTopic(topic)
 	}
-	env.json = asksForJSON(args)
+	env.JSON = cmdbase.AsksForJSON(args)
 	parsed, err := env.parse(args)
-	if env.stdout.err != nil {
+	if env.Stdout.Err != nil {
 		return nil // Main reports the failure of standard output.
 	}
 	if err != nil {
 		return env.syntaxError(args, err)
 	}
 	command := parsed.Selected().Target
-	env.json = printsJSON(command)
-	defer func() { env.outputs.Skip(env.files.Outputs...) }()
-	if err := env.protect(command.Addr().Interface()); err != nil {
+	env.JSON = cmdbase.PrintsJSON(command)
+	defer func() { env.Outputs.Skip(env.Files.Outputs...) }()
+	if err := env.Protect(command.Addr().Interface()); err != nil {
 		return err
 	}
-	if env.files.HasReports { // Otherwise the report of an earlier run would remain.
+	if env.Files.HasReports { // Otherwise the report of an earlier run would remain.
 		defer surviveClosedPipe()()
 	}
-	env.warnOfImageNames()
+	env.WarnOfImageNames()
 	if err = parsed.Run(); err != nil && !errors.As(err, new(exit.Status)) && slices.Contains([]judge.Code{judge.Usage, judge.BadConfig}, exit.Code(err)) {
 		return env.explainMisplaced(parsed, err)
 	}
@@ -160,7 +164,7 @@ var refusal = lazyregexp.New(`(?s)^(unknown flag|unexpected argument) (.*?)(?:, 
 func (env *environment) syntaxError(args []string, err error) error {
 	failure, ok := errors.AsType[*kong.ParseError](err)
 	if hint := tlcFlagHint(args); hint != "" || !ok || failure.Context == nil {
-		return usage("%s", cmp.Or(hint, err.Error()))
+		return exit.Usage("%s", cmp.Or(hint, err.Error()))
 	}
 	m, problem := env.newMistake(failure.Context), err.Error()
 	if errors.Is(err, errVersionAlone) || strings.HasPrefix(problem, "--version:") {
@@ -168,13 +172,13 @@ func (env *environment) syntaxError(args []string, err error) error {
 	}
 	if argument, ok := strings.CutPrefix(problem, `expected "<`); ok && !strings.HasPrefix(args[0], "-") {
 		name, _, _ := strings.Cut(argument, ">")
-		return usage("the argument <%s> is missing. For usage and examples, run mc help %s", name, args[0])
+		return exit.Usage("the argument <%s> is missing. For usage and examples, run mc help %s", name, args[0])
 	}
 	switch word := refusal.FindStringSubmatch(problem); {
 	case word == nil && strings.HasSuffix(problem, "?"):
-		return usage("%s %s", problem, m.more())
+		return exit.Usage("%s %s", problem, m.more())
 	case word == nil:
-		return usage("%s. %s", problem, m.more())
+		return exit.Usage("%s. %s", problem, m.more())
 	case word[1] == "unexpected argument":
 		return m.unexpectedArgument(word[2])
 	default:
@@ -214,8 +218,6 @@ func omitOtherCommands(args []string) kong.Option {
 
 // parser returns a parser that reads args into c.
 func (env *environment) parser(c *commands, args []string) *kong.Kong {
-	env.declareModeFlags(c)
-	return kong.Must(c, kong.Name(program.Name()), kong.Bind(env), programVariables(), kong.Writers(env.out, env.err), omitOtherCommands(args),
-		kong.Exit(func(code int) { panic(exit.Status(code)) }),
-		kong.PostBuild(acceptAutoWorkers), kong.PostBuild(env.expandHelp), kong.Help(env.printHelp))
+	return env.NewParser(c, kong.Bind(env), omitOtherCommands(args), kong.Help(env.printHelp),
+		kong.Exit(func(code int) { panic(exit.Status(code)) }))
 }

@@ -16,6 +16,7 @@ import (
 	"mc/internal/base/fileguard"
 	"mc/internal/base/ownfile"
 	"mc/internal/check/specfile"
+	"mc/internal/cli/cmdbase"
 	"mc/internal/cli/exit"
 	"mc/internal/cli/progress"
 	"mc/internal/cli/suggest"
@@ -40,7 +41,7 @@ type matrixCommand struct {
 	Recorded  bool   `help:"Use the precomputed results shipped with mc, and search only the cells that have none. This is the default, except with --no-cache, --strict, --causes, --max-states or -o DIR/." generic:"Use the precomputed results of this program, and search only the cells that have none."`
 	Strict    bool   `help:"Repeat the searches, and fail if a result differs from the precomputed result that ships with mc."`
 
-	cacheFlags
+	cmdbase.CacheFlags
 
 	Workers int  `placeholder:"N" help:"Number of table cells to check in parallel. Default: one per CPU."`
 	Quiet   bool `short:"q" help:"Do not print progress."`
@@ -63,23 +64,23 @@ func (c *matrixCommand) Run(env *environment) error {
 		return err
 	}
 	if len(rows) == 0 {
-		return usage("this program has no default matrix rows; name at least one spec")
+		return exit.Usage("this program has no default matrix rows; name at least one spec")
 	}
-	if err := env.refuseModes("--columns", c.Columns); err != nil {
+	if err := env.RefuseModes("--columns", c.Columns); err != nil {
 		return err
 	}
 	columns, family, err := matrixColumns(rows[0].Entry.Variants(), c.Columns)
 	if err != nil {
-		return usage("--columns %s: %v", c.Columns, err)
+		return exit.Usage("--columns %s: %v", c.Columns, err)
 	}
 	for _, column := range columns {
 		// A text table on standard output has the same remark in its legend.
 		if column.Said != "" && (c.Format != "text" || c.Output != "") {
-			fmt.Fprintf(env.err, "mc: %s\n", column.Said)
+			fmt.Fprintf(env.Err, "mc: %s\n", column.Said)
 		}
 	}
 	if c.Changed && len(columns) < 2 {
-		return usage("--changed needs at least two columns, but got only %s; use --columns A,B", c.Columns)
+		return exit.Usage("--changed needs at least two columns, but got only %s; use --columns A,B", c.Columns)
 	}
 	if err := c.checkOutput(env); err != nil {
 		return err
@@ -108,10 +109,10 @@ func (c *matrixCommand) checkOutput(env *environment) error {
 	switch {
 	case c.Output == "":
 		return nil
-	case isDirectory(c.Output):
+	case cmdbase.IsDirectory(c.Output):
 		return exit.IO(fileguard.Permit(filepath.Join(c.Output, "index.html"), fileguard.Change{Kind: ownfile.MatrixPage}))
 	}
-	return env.writable(c.Output)
+	return env.Writable(c.Output)
 }
 
 func (c *matrixCommand) contradictions() error {
@@ -119,13 +120,13 @@ func (c *matrixCommand) contradictions() error {
 		return err
 	}
 	if c.Strict && c.Recorded {
-		return usage("--strict must recompute the results to compare them; remove --recorded")
+		return exit.Usage("--strict must recompute the results to compare them; remove --recorded")
 	}
 	if c.Strict && c.MaxStates > 0 {
-		return usage("--strict must use the state limits of the precomputed results; remove --max-states")
+		return exit.Usage("--strict must use the state limits of the precomputed results; remove --max-states")
 	}
-	if c.Format != htmlFormat && isDirectory(c.Output) {
-		return usage("-o %s: only HTML output can go to a directory; use --format html, or name a file", c.Output)
+	if c.Format != htmlFormat && cmdbase.IsDirectory(c.Output) {
+		return exit.Usage("-o %s: only HTML output can go to a directory; use --format html, or name a file", c.Output)
 	}
 	if formats := []string{"text", "markdown", "json", htmlFormat}; !slices.Contains(formats, c.Format) {
 		return unknownFormat(c.Format, formats)
@@ -138,7 +139,7 @@ const htmlFormat = "html"
 
 // tableFormat returns the format that the name of an output implies.
 func tableFormat(output string) string {
-	if isDirectory(output) {
+	if cmdbase.IsDirectory(output) {
 		return htmlFormat
 	}
 	formats := map[string]string{".html": htmlFormat, ".htm": htmlFormat, ".md": "markdown", ".markdown": "markdown", ".json": "json"}
@@ -153,13 +154,13 @@ func (c *matrixCommand) rows(env *environment) (rows []matrix.Row, err error) {
 		var leftOut specfile.Problems
 		rows, leftOut, err = matrix.NamedRows(&env.Suite, c.Specs)
 		for _, problem := range leftOut {
-			fmt.Fprintf(env.err, "mc: skipped: %v\n", problem)
+			fmt.Fprintf(env.Err, "mc: skipped: %v\n", problem)
 		}
 		for _, row := range rows {
 			for _, warning := range row.Spec.Warnings {
 				env.Warn(warning.Error())
 			}
-			env.warnControlsUnchecked(row.Spec)
+			env.WarnControlsUnchecked(row.Spec)
 		}
 	}
 	if c.MaxStates > 0 {
@@ -173,19 +174,19 @@ func (c *matrixCommand) rows(env *environment) (rows []matrix.Row, err error) {
 // usesRecord reports whether the precomputed results may answer instead of searches.
 // Even then, matrix.Record answers only for the rows and columns that were recorded.
 func (c *matrixCommand) usesRecord(env *environment, rows []matrix.Row) bool {
-	wantsFreshResults := c.Strict || c.NoCache || c.Cache == off
-	wantsMoreThanRecorded := c.Causes || c.MaxStates > 0 || isDirectory(c.Output) // A directory gets the traces.
+	wantsFreshResults := c.Strict || c.NoCache || c.Cache == cmdbase.Off
+	wantsMoreThanRecorded := c.Causes || c.MaxStates > 0 || cmdbase.IsDirectory(c.Output) // A directory gets the traces.
 	hasRecordedRows := env.IsRecorded && slices.ContainsFunc(rows, matrix.Row.IsCurated)
 	return c.Recorded || hasRecordedRows && !wantsFreshResults && !wantsMoreThanRecorded
 }
 
 // fill explores, with a line of progress now and then.
 func (c *matrixCommand) fill(env *environment, rows []matrix.Row, columns []matrix.Column) (*matrix.Table, error) {
-	kept, err := c.openCache(env)
+	kept, err := c.OpenCache(env.Environment)
 	if err != nil {
 		return nil, err
 	}
-	ctx, stop := interruptible()
+	ctx, stop := cmdbase.Interruptible()
 	defer stop()
 	o := matrix.Options{Workers: c.Workers, Cache: kept, Differing: c.Changed}
 	if o.Workers == 0 {
@@ -198,7 +199,7 @@ func (c *matrixCommand) fill(env *environment, rows []matrix.Row, columns []matr
 	}
 	o.Attribution = matrix.NewAttribution(&env.Suite, rows)
 	o.Attribution.Confirms, o.Attribution.Retests = c.Causes, c.Causes && c.Strict
-	line := &progress.Line{Out: env.status, Terminal: env.errTTY}
+	line := &progress.Line{Out: env.Status, Terminal: env.ErrIsTerminal}
 	if !c.Quiet {
 		o.Progress = func(p matrix.Progress) { line.Say(p.String()) }
 	}
@@ -210,7 +211,7 @@ func (c *matrixCommand) fill(env *environment, rows []matrix.Row, columns []matr
 	var lost *matrix.KeepError
 	switch {
 	case errors.Is(err, context.Canceled):
-		fmt.Fprintln(env.err, "mc: interrupted; if caching is on, the next run reuses the finished cells")
+		fmt.Fprintln(env.Err, "mc: interrupted; if caching is on, the next run reuses the finished cells")
 		return nil, exit.Status(judge.Interrupted)
 	case errors.As(err, &lost), exit.IsIO(err):
 		return nil, exit.IO(err)
@@ -226,7 +227,7 @@ func (c *matrixCommand) tells(env *environment, o *matrix.Options) error {
 	if c.Format == htmlFormat || c.Format == "json" {
 		o.Again = func(s matrix.Story) string { return suggest.Cell(env.Specs, s) }
 	}
-	if !isDirectory(c.Output) {
+	if !cmdbase.IsDirectory(c.Output) {
 		return nil
 	}
 	if err := os.MkdirAll(c.Output, 0o777); err != nil {
@@ -244,12 +245,12 @@ func (c *matrixCommand) tells(env *environment, o *matrix.Options) error {
 
 // write renders the table.
 func (c *matrixCommand) write(env *environment, t *matrix.Table) error {
-	style, out := env.style(false), env.out
+	style, out := env.Style(false), env.Out
 	switch {
 	case c.Output != "":
 		style = report.Style{}
 	case c.Format == "text":
-		out = env.prose
+		out = env.Prose
 	}
 	style.Verbose = c.Verbose || len(c.Specs) > 0
 	text := func(out io.Writer) error {
@@ -264,13 +265,13 @@ func (c *matrixCommand) write(env *environment, t *matrix.Table) error {
 		"markdown": t.Markdown, "json": t.JSON, htmlFormat: t.HTML,
 	}[c.Format]
 	switch {
-	case isDirectory(c.Output):
+	case cmdbase.IsDirectory(c.Output):
 		if err := c.pages.Write(filepath.Join(c.Output, "index.html"), render); err != nil {
 			return exit.IO(err)
 		}
 		return exit.IO(c.pages.Commit())
 	case c.Output != "":
-		return env.create(c.Output, render)
+		return env.Create(c.Output, render)
 	}
 	return exit.IO(render(out))
 }
@@ -283,14 +284,14 @@ func (c *matrixCommand) compare(env *environment, t *matrix.Table) error {
 	}
 	differ, missing := t.Differences(recorded)
 	for _, d := range differ {
-		fmt.Fprintf(env.err, "mc: %s\n", d)
+		fmt.Fprintf(env.Err, "mc: %s\n", d)
 	}
 	switch {
 	case len(differ) > 0:
-		fmt.Fprintf(env.err, "mc: %d cells differ from the precomputed results\n", len(differ))
+		fmt.Fprintf(env.Err, "mc: %d cells differ from the precomputed results\n", len(differ))
 		return exit.Status(judge.Unmet)
 	case len(missing) > 0:
-		return usage("--strict: there is no precomputed result for %s; remove those rows or columns", strings.Join(missing, ", "))
+		return exit.Usage("--strict: there is no precomputed result for %s; remove those rows or columns", strings.Join(missing, ", "))
 	}
 	return nil
 }

@@ -96,12 +96,12 @@ func (env *environment) misplaced(command *kong.Node, flag *kong.Flag, value str
 			return fmt.Sprintf("%s looks like %s. To read it, run %s", value, kind.Is, suggest.Command(kind.Commands[0], value))
 		}
 		// A command with --mode, and the flag --compare, take a version as an argument.
-		if option := env.versionOption(command, value); option != "" && !hasFlag(command, "--mode") && !slices.Contains(env.args, "--compare") {
+		if option := env.versionOption(command, value); option != "" && !hasFlag(command, "--mode") && !slices.Contains(env.Args, "--compare") {
 			return "To select that version, use " + option
 		}
 	case flag.Name == "check" && strings.ContainsAny(value, "<>=(") && hasFlag(command, "--never"):
 		negation := "not"
-		if slices.ContainsFunc(env.args, specfile.IsModule) {
+		if slices.ContainsFunc(env.Args, specfile.IsModule) {
 			negation = "~"
 		}
 		return fmt.Sprintf("To check a condition of your own, use --never %s. For the syntax, run mc help predicates", program.Quote(negation+" ("+value+")"))

@@ -9,6 +9,7 @@ import (
 
 	"mc/internal/check/registry"
 	"mc/internal/check/suite"
+	"mc/internal/cli/cmdbase"
 	"mc/internal/report/judge"
 	"mc/internal/test/testtier"
 	"mc/invariants/kafka"
@@ -23,7 +24,7 @@ func suiteWithModes() suite.Suite {
 func TestEveryCommandWithModeTakesSizes(t *testing.T) {
 	testtier.Long(t)
 	workspace(t, nil)
-	env, visited := &environment{Suite: suiteWithModes()}, 0
+	env, visited := &environment{&cmdbase.Environment{Suite: suiteWithModes()}}, 0
 	required := map[string]string{"shard init": " --run run", "explore": " --text"}
 	for _, command := range env.parser(&commands{}, nil).Model.Leaves(true) {
 		if !slices.ContainsFunc(command.Flags, func(f *kong.Flag) bool { return f.Name == "mode" }) {
@@ -31,7 +32,7 @@ func TestEveryCommandWithModeTakesSizes(t *testing.T) {
 		}
 		visited++
 		name := strings.TrimSpace(command.Parent.Path() + " " + command.Name)
-		for _, p := range env.modes().Parameters {
+		for _, p := range env.Modes().Parameters {
 			var out strings.Builder
 			line := name + required[name] + " --mode elr --" + p.Name + " 99"
 			code := Main(suiteWithModes(), strings.Fields(line), &out, &out)

@@ -9,13 +9,14 @@ import (
 
 	"mc/internal/check/suite"
 	"mc/internal/cli/cireport"
+	"mc/internal/cli/cmdbase"
 	"mc/internal/report/judge"
 	"mc/internal/test/testtier"
 )
 
 func TestCommandsWithOutputsAreProtected(t *testing.T) {
 	for _, command := range commandsWithOutput(reflect.TypeFor[commands]()) {
-		if !reflect.PointerTo(command).Implements(reflect.TypeFor[fileWriter]()) {
+		if !reflect.PointerTo(command).Implements(reflect.TypeFor[cmdbase.FileWriter]()) {
 			t.Errorf("%s has -o but no files method", command)
 		}
 	}

@@ -23,6 +23,7 @@ import (
 	"mc/internal/check/specfile"
 	"mc/internal/check/suite"
 	"mc/internal/cli/cireport"
+	"mc/internal/cli/cmdbase"
 	"mc/internal/cli/exit"
 	"mc/internal/cli/flagtype"
 	"mc/internal/cli/outfile"
@@ -37,11 +38,11 @@ import (
 type proveCommand struct {
 	Specs []string `arg:"" optional:"" name:"spec" help:"A TLA+ module (Spec.tla), a spec file that names one, a directory of spec files and TLC configurations, or the name of a built-in module."`
 
-	Mode singleMode `placeholder:"MODE" help:"Set the constants of this mode in the built-in module or a copy of it. Without a spec, mc proves the mode's theorems. ${modes}." generic:"-"`
-	parameterFlags
+	Mode cmdbase.SingleMode `placeholder:"MODE" help:"Set the constants of this mode in the built-in module or a copy of it. Without a spec, mc proves the mode's theorems. ${modes}." generic:"-"`
+	cmdbase.ParameterFlags
 
 	Invariant []string `sep:"none" placeholder:"NAME" help:"A lemma of the inductive invariant: a definition of the module, or a TLA+ expression. Repeat the flag to prove a conjunction. Default: the key prove of the spec, or of the specs beside the module."`
-	moduleFlags
+	cmdbase.ModuleFlags
 	Set   []string `sep:"none" placeholder:"NAME=VALUE" help:"Set a constant. Write VALUE as you would in a TLC .cfg file. Repeatable."`
 	Check []string `placeholder:"PROPERTY" help:"Comma-separated invariants that must follow from the inductive invariant, or \"none\". Default: those of the configuration."`
 
@@ -65,19 +66,19 @@ type proveCommand struct {
 }
 
 func (c *proveCommand) request() load.Request {
-	flags := modelFlags{moduleFlags: c.moduleFlags, Set: c.Set, versionFlags: versionFlags{Mode: c.Mode}, parameterFlags: c.parameterFlags}
-	req := overrideFlags{modelFlags: flags, Check: c.Check}.request("", c.Specs...)
+	flags := cmdbase.ModelFlags{ModuleFlags: c.ModuleFlags, Set: c.Set, VersionFlags: cmdbase.VersionFlags{Mode: c.Mode}, ParameterFlags: c.ParameterFlags}
+	req := cmdbase.OverrideFlags{ModelFlags: flags, Check: c.Check}.Request("", c.Specs...)
 	req.Search = explorer.Options{Workers: c.Workers, Timeout: time.Duration(c.Timeout), Memory: uint64(c.Memory)}
 	req.WithConfigs, req.WithProofs = true, true
 	return req
 }
 
-func (c *proveCommand) outputs() suiteOutputs {
-	return suiteOutputs{request: c.request(), traces: traceOutput(c.Output), reports: c.Report}
+func (c *proveCommand) outputs() cmdbase.SuiteOutputs {
+	return cmdbase.SuiteOutputs{Request: c.request(), Traces: cmdbase.TraceOutput(c.Output), Reports: c.Report}
 }
 
-func (c *proveCommand) files() outfile.Plan {
-	plan := c.outputs().plan(nil)
+func (c *proveCommand) Files() outfile.Plan {
+	plan := c.outputs().Plan(nil)
 	plan.Dirs = append(plan.Dirs, c.SMTLIB)
 	return plan
 }
@@ -90,29 +91,29 @@ type proving struct {
 	loader *load.Loader
 	line   *progress.Line
 	ci     *cireport.Results
-	traces proofTraces
+	traces cmdbase.ProofTraces
 }
 
 // Run checks the proofs one after the other, each with all workers.
 func (c *proveCommand) Run(env *environment) error {
-	p := &proving{proveCommand: c, env: env, line: &progress.Line{Out: env.status, Terminal: env.errTTY}}
+	p := &proving{proveCommand: c, env: env, line: &progress.Line{Out: env.Status, Terminal: env.ErrIsTerminal}}
 	if c.MaxInt != nil && *c.MaxInt < 0 || c.MaxLength != nil && *c.MaxLength < 0 || c.Workers < 0 || c.Timeout < 0 {
-		return usage("--max-int, --max-length, --workers and --timeout cannot be negative; omit them to use the defaults")
+		return exit.Usage("--max-int, --max-length, --workers and --timeout cannot be negative; omit them to use the defaults")
 	}
 	if slices.ContainsFunc(c.Invariant, func(text string) bool { return strings.TrimSpace(text) == "" }) {
-		return usage("--invariant is empty; name a definition of the module")
+		return exit.Usage("--invariant is empty; name a definition of the module")
 	}
 	if (c.MaxInt != nil || c.MaxLength != nil) && (len(c.Any) > 0 || c.SMTLIB != "") {
-		return usage("--any and --smtlib need a proof without bounds; omit --max-int and --max-length")
+		return exit.Usage("--any and --smtlib need a proof without bounds; omit --max-int and --max-length")
 	}
 	if outfile.IsStream(c.SMTLIB) {
-		return usage("--smtlib %s: mc writes several scripts; name a directory, such as smt/", c.SMTLIB)
+		return exit.Usage("--smtlib %s: mc writes several scripts; name a directory, such as smt/", c.SMTLIB)
 	}
 	if err := c.selectTheorems(env); err != nil {
 		return err
 	}
 	req := c.request()
-	if err := cmp.Or(validateRequest("prove", req), cireport.Validate(c.Report, c.JSON, env.files.Outputs)); err != nil {
+	if err := cmp.Or(cmdbase.ValidateRequest("prove", req), cireport.Validate(c.Report, c.JSON, env.Files.Outputs)); err != nil {
 		return err
 	}
 	for _, name := range c.Specs {
@@ -120,37 +121,37 @@ func (c *proveCommand) Run(env *environment) error {
 			return prove.NotAModule(name)
 		}
 	}
-	ctx, stop := startBudget(budget.Limits{Memory: uint64(c.Memory), Metered: true})
+	ctx, stop := cmdbase.StartBudget(budget.Limits{Memory: uint64(c.Memory), Metered: true})
 	defer stop()
-	req.Print = env.printToStdout()
+	req.Print = env.PrintToStdout()
 	req.Select = func(specs []*specfile.Spec) ([]*specfile.Spec, error) { return p.selectSpecs(ctx, specs) }
-	p.loader = env.loader(req)
-	p.traces = proofTraces{traceOutput: traceOutput(c.Output), env: env, loader: p.loader, full: c.Full}
+	p.loader = env.Loader(req)
+	p.traces = cmdbase.ProofTraces{TraceOutput: cmdbase.TraceOutput(c.Output), Env: env.Environment, Loader: p.loader, Full: c.Full}
 	var err error
 	if p.Selection, err = p.loader.Specs(ctx); err != nil {
-		return env.reportLoadError(c.Report, err)
+		return env.ReportLoadError(c.Report, err)
 	}
-	if err := c.outputs().prepare(env, p.Targets); err != nil {
+	if err := c.outputs().Prepare(env.Environment, p.Targets); err != nil {
 		return err
 	}
-	env.warnIfBuiltin("prove", p.Targets)
+	env.WarnIfBuiltin("prove", p.Targets)
 	p.ci = cireport.NewResults(p.Targets)
 	check.WarnOfEdits(&env.Suite, p.Targets)
 	err = p.run(ctx)
-	return withReportError(err, env.writeReports(c.Report, p.ci))
+	return cmdbase.WithReportError(err, env.WriteReports(c.Report, p.ci))
 }
 
 // selectTheorems selects the theorems of the mode if the command line names no spec.
 func (c *proveCommand) selectTheorems(env *environment) error {
-	catalog := env.modes()
+	catalog := env.Modes()
 	if len(c.Specs) > 0 {
 		return nil
 	} else if c.Mode == "" || catalog == nil {
-		return usage("nothing to prove; name a TLA+ module or a spec")
+		return exit.Usage("nothing to prove; name a TLA+ module or a spec")
 	}
 	s, err := catalog.Scenario(modes.Question{Mode: string(c.Mode)}, "--")
 	if err != nil {
-		return usage("%w", err)
+		return exit.Usage("%w", err)
 	}
 	for _, p := range catalog.Proofs {
 		if p.Mode == s.Mode.Name {
@@ -158,7 +159,7 @@ func (c *proveCommand) selectTheorems(env *environment) error {
 		}
 	}
 	if len(c.Specs) == 0 {
-		return usage("%s has no theorem; to search for a counterexample, run %s", s.Subject(), suggest.CheckScenario(s))
+		return exit.Usage("%s has no theorem; to search for a counterexample, run %s", s.Subject(), suggest.CheckScenario(s))
 	}
 	return nil
 }
@@ -169,7 +170,7 @@ func (p *proving) selectSpecs(ctx context.Context, loaded []*specfile.Spec) (spe
 	isFile := func(name string) bool { return !filetree.IsDir(name) }
 	if proofs := slices.DeleteFunc(slices.Clone(loaded), isSearch); p.Invariant == nil && !slices.ContainsFunc(p.Specs, isFile) &&
 		0 < len(proofs) && len(proofs) < len(loaded) {
-		p.env.notify(fmt.Sprintf("only %d of the %d specs state a proof; to run the others too, use %s", len(proofs), len(loaded), program.Hint("mc check")))
+		p.env.Notify(fmt.Sprintf("only %d of the %d specs state a proof; to run the others too, use %s", len(proofs), len(loaded), program.Hint("mc check")))
 		loaded = proofs
 	}
 	written := suite.UsersOf(slices.DeleteFunc(slices.Clone(loaded), func(s *specfile.Spec) bool { return s.Text == "" }))
@@ -191,7 +192,7 @@ func (p *proving) selectSpecs(ctx context.Context, loaded []*specfile.Spec) (spe
 	}
 	for _, s := range specs {
 		if s.Proof == nil && p.Invariant == nil && prove.Refuse(s) == nil {
-			return nil, usage("name the inductive invariant of %s with --invariant; it must include a type invariant that lists the values of each variable", s.Name)
+			return nil, exit.Usage("name the inductive invariant of %s with --invariant; it must include a type invariant that lists the values of each variable", s.Name)
 		}
 		if s.Proof = cmp.Or(s.Proof, new(specfile.Proof)); p.Invariant != nil {
 			s.Proof.Inductive = p.Invariant
@@ -220,7 +221,7 @@ func (p *proving) run(ctx context.Context) error {
 			code = judge.Worse(code, r.Code)
 		}
 		result.Proof, result.Omissions = r.Findings(), r.Omissions
-		unsaved := p.traces.save(r)
+		unsaved := p.traces.Save(r)
 		if err := errors.Join(p.print(r, i), unsaved); err != nil {
 			return err
 		}
@@ -237,11 +238,11 @@ func (p *proving) run(ctx context.Context) error {
 	if ctx.Err() != nil && proved < len(p.Targets) {
 		code = judge.Worse(code, judge.Interrupted)
 	}
-	if err := p.traces.finish(code == judge.OK); err != nil {
+	if err := p.traces.Finish(code == judge.OK); err != nil {
 		return err
 	}
 	if total := len(p.Targets) + len(p.Unmatched); total != 1 && !p.JSON {
-		fmt.Fprintf(p.env.prose, "\n%d of %d proofs passed (exit %d)\n", proved, total, code)
+		fmt.Fprintf(p.env.Prose, "\n%d of %d proofs passed (exit %d)\n", proved, total, code)
 	}
 	return exit.Status(code)
 }
@@ -250,7 +251,7 @@ func (p *proving) prove(ctx context.Context, one load.Target) (*prove.Report, er
 	defer p.line.Clear()
 	q := *one.Proof
 	q.MaxInt, q.MaxLength, q.ExplicitBounds = *cmp.Or(p.MaxInt, &q.MaxInt), *cmp.Or(p.MaxLength, &q.MaxLength), p.MaxInt != nil || p.MaxLength != nil
-	q.Strict, q.Flags = p.Strict, proofFlags("--max-int", "--max-length")
+	q.Strict, q.Flags = p.Strict, cmdbase.ProofFlags("--max-int", "--max-length")
 	q.Flags.SetsBounds = true
 	if p.Any != nil {
 		q.Any = p.Any
@@ -279,7 +280,7 @@ func (p *proving) proveWithScripts(ctx context.Context, q prove.Request) (r *pro
 	if err != nil {
 		return nil, exit.IO(err)
 	}
-	notifyRemoved(p.loader.Notify, q.Scripts.Removed())
+	cmdbase.NotifyRemoved(p.loader.Notify, q.Scripts.Removed())
 	if queries == 0 {
 		q.Warnings.Warnf("%s has no SMT-LIB scripts, because no proof without bounds reached the solver", q.Spec.Name)
 	}
@@ -288,26 +289,26 @@ func (p *proving) proveWithScripts(ctx context.Context, q prove.Request) (r *pro
 
 // report prints the error of one of several specs.
 func (p *proving) report(spec string, code judge.Code, err error, log *warning.Log) {
-	fmt.Fprintf(p.env.err, "mc: %s: %v\n", spec, err)
-	p.env.printErrorJSON(spec, code, err, log)
+	fmt.Fprintf(p.env.Err, "mc: %s: %v\n", spec, err)
+	p.env.PrintErrorJSON(spec, code, err, log)
 }
 
 func (p *proving) print(r *prove.Report, i int) error {
 	if p.JSON {
-		return exit.IO(r.JSON(p.env.out))
+		return exit.IO(r.JSON(p.env.Out))
 	}
 	if i > 0 {
-		fmt.Fprintln(p.env.out)
+		fmt.Fprintln(p.env.Out)
 	}
-	style := prove.Style{Style: p.env.style(p.Verbose), Exit: len(p.Targets)+len(p.Unmatched) == 1}
+	style := prove.Style{Style: p.env.Style(p.Verbose), Exit: len(p.Targets)+len(p.Unmatched) == 1}
 	style.Whole = p.Full
-	if err := r.Text(p.env.out, style); err != nil {
+	if err := r.Text(p.env.Out, style); err != nil {
 		return exit.IO(err)
 	}
 	if r.Counterexample != nil && r.Search.Trace == "" {
-		fmt.Fprintln(p.env.prose, "To save the counterexample, use -o with a directory, as in -o traces/")
+		fmt.Fprintln(p.env.Prose, "To save the counterexample, use -o with a directory, as in -o traces/")
 	} else if len(r.Failures) > 0 && r.Failures[0].State != nil && p.Output == "" {
-		fmt.Fprintln(p.env.prose, program.Hint("To inspect the first failure, add -o step.json and run mc explore step.json."))
+		fmt.Fprintln(p.env.Prose, program.Hint("To inspect the first failure, add -o step.json and run mc explore step.json."))
 	}
 	return nil
 }

@@ -14,6 +14,7 @@ import (
 	"mc/internal/check/load"
 	"mc/internal/check/replay"
 	"mc/internal/check/specfile"
+	"mc/internal/cli/cmdbase"
 	"mc/internal/cli/exit"
 	"mc/internal/cli/suggest"
 	"mc/internal/report/document"
@@ -30,11 +31,11 @@ type replayCommand struct {
 	Trace string `arg:"" help:"A trace file written by mc check -o, or a spec that produces a counterexample. Use - to read the trace from standard input."`
 
 	compareFlags
-	moduleFlags
-	variablesFlag
+	cmdbase.ModuleFlags
+	cmdbase.VariablesFlag
 	watchFlag
-	execFlag
-	limitFlags
+	cmdbase.ExecFlag
+	cmdbase.LimitFlags
 
 	From  int `placeholder:"N" help:"Print the trace from step N."`
 	Until int `placeholder:"N" help:"Print the trace up to step N."`
@@ -51,7 +52,7 @@ type replayCommand struct {
 // Run replays the trace. With a change, it compares the recorded run with the new one.
 func (c *replayCommand) Run(env *environment) error {
 	var prompt *walk
-	err := c.withinLimits(func(ctx context.Context) (err error) {
+	err := c.WithinLimits(func(ctx context.Context) (err error) {
 		prompt, err = c.replay(ctx, env)
 		return err
 	})
@@ -64,19 +65,19 @@ func (c *replayCommand) Run(env *environment) error {
 // replay prints the result, or returns the prompt of an interactive replay.
 func (c *replayCommand) replay(ctx context.Context, env *environment) (*walk, error) {
 	if c.JSON && c.Interactive {
-		return nil, usage("cannot use both --json and --interactive; remove one of them")
+		return nil, exit.Usage("cannot use both --json and --interactive; remove one of them")
 	}
 	if c.JSON && len(c.Watch) > 0 {
-		return nil, usage("cannot use both --json and --watch; to print only the values, run: %s", suggest.Command("eval", "--trace", c.Trace, "--step", "all", c.Watch[0]))
+		return nil, exit.Usage("cannot use both --json and --watch; to print only the values, run: %s", suggest.Command("eval", "--trace", c.Trace, "--step", "all", c.Watch[0]))
 	}
 	if err := c.readExpect(); err != nil {
 		return nil, err
 	}
-	req := load.Request{Overrides: c.overrides(), Runtime: c.runtime(), Search: c.search()}
+	req := load.Request{Overrides: c.Overrides(), Runtime: c.Runtime(), Search: c.Search()}
 	req.Set = c.Set
-	loader, changed := env.loader(req), c.compares() || req.ChangesCheck() || c.Strict || c.Expect != ""
+	loader, changed := env.Loader(req), c.compares() || req.ChangesCheck() || c.Strict || c.Expect != ""
 	if err := loader.RefuseModeAsVersion(); err != nil {
-		return nil, usage("%v", err)
+		return nil, exit.Usage("%v", err)
 	}
 	module := replay.ModuleNamed(loader, c.As)
 	if module != "" && replay.IsGoScript(loader, c.Trace) {
@@ -89,14 +90,14 @@ func (c *replayCommand) replay(ctx context.Context, env *environment) (*walk, er
 	if module != "" && f.Source == nil {
 		return nil, c.replayIncident(ctx, env, loader, f, module)
 	}
-	if f.Source == nil && c.overrides().ChangesCheck() {
-		flag, _, _ := strings.Cut(suggest.Flags(c.overrides()), " ")
-		return nil, usage("%s applies only to the trace of a TLA+ specification; remove the flag", flag)
+	if f.Source == nil && c.Overrides().ChangesCheck() {
+		flag, _, _ := strings.Cut(suggest.Flags(c.Overrides()), " ")
+		return nil, exit.Usage("%s applies only to the trace of a TLA+ specification; remove the flag", flag)
 	}
 	if err := cmp.Or(checkWindow(c.From, c.Until, len(f.Steps)), c.checkStrict(cmp.Or(f.Violation, f), changed)); err != nil {
 		return nil, err
 	}
-	c.prepareTrace(ctx, loader, f, changed) // Any other replay adds the diagram itself.
+	c.PrepareTrace(ctx, loader, f, changed) // Any other replay adds the diagram itself.
 	replay.AddRemainingCommand(loader, f, suggest.RemainingOf(suggest.CompareSaved(c.Trace, f)))
 	var comparison *traces.Comparison
 	if changed {
@@ -144,14 +145,14 @@ func (c *replayCommand) watched(ctx context.Context, loader *load.Loader, f *tra
 
 // printComparison prints the result of a replay with a change, and returns its exit status.
 func (c *replayCommand) printComparison(env *environment, loader *load.Loader, comparison *traces.Comparison, o tell.Options) (err error) {
-	j, advice := replay.Judge(comparison, c.Expect), env.prose
+	j, advice := replay.Judge(comparison, c.Expect), env.Prose
 	if c.JSON {
 		advice = io.Discard
-	} else if err := tell.Comparison(env.prose, comparison, o); err != nil {
+	} else if err := tell.Comparison(env.Prose, comparison, o); err != nil {
 		return exit.IO(err)
 	}
-	if mode := env.modes().Mode(c.As); mode != nil && mode.Warning != nil && j.Code == judge.OK {
-		env.notify("warning: " + mode.Warning.Text + "; see " + suggest.Command("check", "--mode", mode.Name))
+	if mode := env.Modes().Mode(c.As); mode != nil && mode.Warning != nil && j.Code == judge.OK {
+		env.Notify("warning: " + mode.Warning.Text + "; see " + suggest.Command("check", "--mode", mode.Name))
 	}
 	if err := c.offerCounterexample(env, advice, loader, comparison); err != nil {
 		return err
@@ -165,8 +166,8 @@ func (c *replayCommand) printComparison(env *environment, loader *load.Loader, c
 }
 
 func (env *environment) printReplayJSON(d *document.Replay) error {
-	d.Warnings = env.warnings.Texts()
-	return page.JSON(env.out, d, "")
+	d.Warnings = env.Warnings.Texts()
+	return page.JSON(env.Out, d, "")
 }
 
 // offerCounterexample saves the counterexample of a change that still fails, or prints the command that does.
@@ -199,7 +200,7 @@ func (c *replayCommand) saveRun(env *environment, advice io.Writer, noun string,
 	if c.Output == "" {
 		return nil
 	}
-	if err := env.saveTrace(c.Output, f, c.Trace, formatOf(c.Output).Name, renderOptions(replayHint(c.Output))); err != nil || !canReadBack(c.Output) {
+	if err := env.SaveTrace(c.Output, f, c.Trace, cmdbase.FormatOf(c.Output).Name, cmdbase.RenderOptions(cmdbase.ReplayHint(c.Output))); err != nil || !cmdbase.CanReadBack(c.Output) {
 		return err
 	}
 	_, err := fmt.Fprintf(advice, "Open the %s: %s\n", noun, suggest.Command("show", c.Output))
@@ -227,14 +228,14 @@ func (c *replayCommand) arguments() []string {
 	}
 	add("--as", c.As)
 	add("--set", c.Set...)
-	add("--config", c.overrides().Config)
+	add("--config", c.Overrides().Config)
 	if c.Expect == model.Violated {
 		add("--expect", string(page.Fails))
 	} else {
 		add("--expect", string(c.Expect))
 	}
-	add("--library", c.overrides().Library...)
-	if c.runtime().AllowExec {
+	add("--library", c.Overrides().Library...)
+	if c.Runtime().AllowExec {
 		args = append(args, "--allow-exec")
 	}
 	if c.Strict {
@@ -273,11 +274,11 @@ func (c *replayCommand) readExpect() error {
 	e, err := specfile.ParseExpectation(string(c.Expect))
 	switch {
 	case err != nil || e.Verdict != model.Violated && e.Verdict != model.HoldsWithinBounds:
-		return usage("--expect must be FAILS or holds-within-bounds, not %q; to require a fix, omit the flag", c.Expect)
+		return exit.Usage("--expect must be FAILS or holds-within-bounds, not %q; to require a fix, omit the flag", c.Expect)
 	case e.Length > 0:
-		return usage("a replay does not test the length of a trace; write only --expect FAILS")
+		return exit.Usage("a replay does not test the length of a trace; write only --expect FAILS")
 	case c.Interactive:
-		return usage("cannot use both --expect and --interactive; remove one of them")
+		return exit.Usage("cannot use both --expect and --interactive; remove one of them")
 	}
 	c.Expect = e.Verdict
 	return nil
@@ -287,19 +288,19 @@ func (c *replayCommand) readExpect() error {
 func (c *replayCommand) checkStrict(f *traces.File, changed bool) error {
 	switch {
 	case c.Output != "" && (!changed || c.Interactive):
-		return usage("-o saves the counterexample of a comparison with --strict, --as, --set or --config; to export this trace, use %s", suggest.Command("show", c.Trace, "-o", c.Output))
+		return exit.Usage("-o saves the counterexample of a comparison with --strict, --as, --set or --config; to export this trace, use %s", suggest.Command("show", c.Trace, "-o", c.Output))
 	case !c.Strict:
 	case c.Interactive:
-		return usage("cannot use both --strict and --interactive; remove one of them")
+		return exit.Usage("cannot use both --strict and --interactive; remove one of them")
 	case diagnose.EndsInError(f):
 	case f.Verdict != model.Violated || f.Property.Name == "":
-		return usage("--strict needs a counterexample to a property, and %s is not one; remove the flag", c.Trace)
+		return exit.Usage("--strict needs a counterexample to a property, and %s is not one; remove the flag", c.Trace)
 	}
 	return nil
 }
 
 func (c *replayCommand) text(env *environment) tell.Options {
-	o := tell.Options{Color: bool(env.colors), Width: env.columns, Unicode: true, From: c.From, Until: c.Until,
+	o := tell.Options{Color: bool(env.Colors), Width: env.Columns, Unicode: true, From: c.From, Until: c.Until,
 		Unfolded: true, Replay: program.Hint("mc replay ") + program.Quote(c.Trace)}
 	o.Short, o.Width = !c.Verbose && !c.Interactive && c.From == 0 && c.Until == 0, cmp.Or(o.Width, 100)
 	return o
@@ -317,7 +318,7 @@ func (c *replayCommand) printSuccess(ctx context.Context, env *environment, load
 			next.StillFails = replay.FailsWithFix(ctx, loader, f)
 		}
 	}
-	if err := write(env.prose, f, o); err != nil {
+	if err := write(env.Prose, f, o); err != nil {
 		return exit.IO(err)
 	}
 	end := "the trace names no property"
@@ -341,7 +342,7 @@ func (c *replayCommand) printSuccess(ctx context.Context, env *environment, load
 	if replay.UsesEarlierModule(f) {
 		age = "earlier"
 	}
-	_, err := fmt.Fprintf(env.prose, "%s\nReplay succeeded: the %s %s model reproduces %s. Result: %s.\n", next.Lines(false), age, f.Model, matched, end)
+	_, err := fmt.Fprintf(env.Prose, "%s\nReplay succeeded: the %s %s model reproduces %s. Result: %s.\n", next.Lines(false), age, f.Model, matched, end)
 	return exit.IO(err)
 }
 

@@ -26,21 +26,21 @@ import (
 func (c *replayCommand) replayIncident(ctx context.Context, env *environment, loader *load.Loader, f *traces.File, module string) error {
 	switch {
 	case c.Strict:
-		return usage("--strict does not apply to an incident on a module; remove the flag, and check the module with %s", suggest.Command("check", module))
+		return exit.Usage("--strict does not apply to an incident on a module; remove the flag, and check the module with %s", suggest.Command("check", module))
 	case c.Interactive || len(c.Watch) > 0 || c.From != 0 || c.Until != 0:
-		return usage("an incident has many runs on a module, so --interactive, --watch, --from and --until do not apply; save a counterexample with -o, and replay that")
+		return exit.Usage("an incident has many runs on a module, so --interactive, --watch, --from and --until do not apply; save a counterexample with -o, and replay that")
 	}
 	target, r, err := replay.OnModule(ctx, loader, c.Trace, f, module, c.Expect)
 	if err != nil {
 		return exit.Trace(c.Trace, err)
 	}
 	counterexample := r.Trace()
-	c.prepareTrace(ctx, loader, counterexample, false)
-	style := report.Style{Color: bool(env.colors), Width: env.columns, Verbose: c.Verbose}
-	result, advice := check.Page(target, r, style), env.prose
+	c.PrepareTrace(ctx, loader, counterexample, false)
+	style := report.Style{Color: bool(env.Colors), Width: env.Columns, Verbose: c.Verbose}
+	result, advice := check.Page(target, r, style), env.Prose
 	if c.JSON {
 		advice = io.Discard
-	} else if err := result.Print(env.prose, style.Color, style.Width); err != nil {
+	} else if err := result.Print(env.Prose, style.Color, style.Width); err != nil {
 		return exit.IO(err)
 	}
 	if run := r.Outcome.DesignRun; counterexample == nil && run != nil {

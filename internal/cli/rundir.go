@@ -10,6 +10,7 @@ import (
 	"mc/internal/base/english"
 	"mc/internal/check/load"
 	"mc/internal/check/suite"
+	"mc/internal/cli/checkcmd"
 	"mc/internal/cli/exit"
 	"mc/internal/cli/suggest"
 	"mc/internal/report/judge"
@@ -24,28 +25,28 @@ type runCommand struct {
 // runShowCommand is mc run show.
 type runShowCommand struct {
 	Dir string `arg:"" help:"The directory passed to mc check --dir or mc shard init --run."`
-	resultFlags
+	checkcmd.ResultFlags
 }
 
 // Run prints the stored verdict of the run, or its progress. It leaves the directory unchanged.
 func (c *runShowCommand) Run(env *environment) error {
-	saved, err := env.readRun(c.Dir)
+	saved, err := env.ReadRun(c.Dir)
 	if err != nil {
 		return exit.RunDir(c.Dir, err)
 	}
 	manifest, _ := explorer.ReadRun(c.Dir) // Between two searches, a run has none.
 	if manifest != nil && manifest.Sharded {
-		return showShards(env, c.Dir, c.resultFlags, false)
+		return showShards(env, c.Dir, c.ResultFlags, false)
 	}
 	if !suite.ReadRunDir(c.Dir).HasVerdict() {
 		return c.printProgress(env, manifest, suggest.ResumeSaved(saved))
 	}
-	check := restoredCheck(saved, c.resultFlags)
-	check.asked.Search.Dir = c.Dir
-	if err := env.protect(check); err != nil {
+	check := checkcmd.Restored(saved, c.ResultFlags)
+	check.Asked.Search.Dir = c.Dir
+	if err := env.Protect(check); err != nil {
 		return err
 	}
-	return check.check(env)
+	return check.Execute(env.Environment)
 }
 
 func (c *runShowCommand) printProgress(env *environment, manifest *explorer.SavedRun, command string) error {
@@ -54,7 +55,7 @@ func (c *runShowCommand) printProgress(env *environment, manifest *explorer.Save
 		advice = "To resume, run: " + command
 	}
 	if c.JSON || c.Output != "" {
-		return usage("the run in %s is unfinished and has no result yet. %s", c.Dir, advice)
+		return exit.Usage("the run in %s is unfinished and has no result yet. %s", c.Dir, advice)
 	}
 	progress, limit := "", "If a limit stopped the run, first raise that limit.\n"
 	switch {
@@ -66,13 +67,8 @@ func (c *runShowCommand) printProgress(env *environment, manifest *explorer.Save
 	default:
 		progress = fmt.Sprintf("it found %s and reached depth %d in %v", english.Count(manifest.States, "distinct state"), manifest.Depth, manifest.Elapsed.Round(time.Millisecond))
 	}
-	_, err := fmt.Fprintf(env.prose, "The directory %q contains an unfinished run: %s.\n%s%s\n", c.Dir, progress, limit, advice)
+	_, err := fmt.Fprintf(env.Prose, "The directory %q contains an unfinished run: %s.\n%s%s\n", c.Dir, progress, limit, advice)
 	return cmp.Or[error](exit.IO(err), exit.Status(judge.Inconclusive))
-}
-
-// readRun returns the check in a run directory.
-func (env *environment) readRun(dir string) (*load.SavedRun, error) {
-	return env.loader(load.Request{}).ReadRun(dir, env.parseStoredCommand)
 }
 
 // parseStoredCommand returns the request of a command line that an earlier release has stored. It returns nil unless that is a check.
@@ -81,16 +77,11 @@ func (env *environment) parseStoredCommand(args []string) *load.Request {
 	if err != nil {
 		return nil
 	}
-	command, isCheck := parsed.Selected().Target.Addr().Interface().(interface{ newRequest() load.Request })
+	command, isCheck := parsed.Selected().Target.Addr().Interface().(interface{ NewRequest() load.Request })
 	if !isCheck {
 		return nil
 	}
-	return new(env.withDefaultMode(command.newRequest()))
-}
-
-// restoredCheck returns the check of a saved or a sharded run.
-func restoredCheck(saved *load.SavedRun, output resultFlags) *checkCommand {
-	return &checkCommand{asked: saved.Restore(), checkFlags: checkFlags{Widen: saved.Request.Widen, Quiet: true, resultFlags: output}}
+	return new(env.WithDefaultMode(command.NewRequest()))
 }
 
 // runDiscardCommand is mc run discard.
@@ -108,6 +99,6 @@ func (c *runDiscardCommand) Run(env *environment) error {
 	if len(d.Kept) > 0 {
 		text += "; unrelated files kept: " + strings.Join(d.Kept, ", ")
 	}
-	_, err = fmt.Fprintln(env.prose, text)
+	_, err = fmt.Fprintln(env.Prose, text)
 	return exit.IO(err)
 }

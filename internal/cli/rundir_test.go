@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"mc/internal/check/suite"
+	"mc/internal/cli/cmdbase"
 	"mc/internal/report/judge"
 )
 
@@ -40,10 +41,10 @@ func TestRunShowWritesNoSavedReport(t *testing.T) {
 }
 
 func TestSavedRunGrantsNoPermission(t *testing.T) {
-	env := newEnvironment(suite.Suite{}, nil, io.Discard, io.Discard)
+	env := cmdbase.NewEnvironment(suite.Suite{}, nil, io.Discard, io.Discard)
 	workspace(t, map[string]string{"Brace.tla": braceModule, "Base.tla": baseModule, "Brace.cfg": braceConfig})
 	runLine(t, judge.Inconclusive, "check Brace.tla --dir saved --allow-exec --max-depth 1")
-	saved, err := env.readRun("saved")
+	saved, err := env.ReadRun("saved")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -16,6 +16,8 @@ import (
 	"mc/internal/base/english"
 	"mc/internal/base/program"
 	"mc/internal/check/load"
+	"mc/internal/cli/checkcmd"
+	"mc/internal/cli/cmdbase"
 	"mc/internal/cli/exit"
 	"mc/internal/cli/flagtype"
 	"mc/internal/cli/scheduler"
@@ -40,7 +42,7 @@ type shardInitCommand struct {
 	Model string `placeholder:"NAME" help:"Check a built-in model with its default settings instead of a spec file (see mc list models)."`
 	Dir   string `name:"run" required:"" placeholder:"DIR" help:"Directory for the run. It must be empty or not exist yet."`
 
-	overrideFlags
+	cmdbase.OverrideFlags
 
 	MaxDepth  int           `placeholder:"N" help:"Stop the search at depth N."`
 	MaxStates uint64        `placeholder:"N" help:"Stop once the search has found more than N distinct states. mc then reports how many steps deep it searched completely."`
@@ -50,9 +52,9 @@ type shardInitCommand struct {
 	Digests   bool          `help:"Compute one checksum per search depth, for comparing two searches. Add -v or --json to print the checksums."`
 }
 
-// newRequest converts the flags to the request that the tasks perform.
-func (c *shardInitCommand) newRequest() load.Request {
-	req := c.request(c.Model, c.Spec)
+// NewRequest converts the flags to the request that the tasks perform.
+func (c *shardInitCommand) NewRequest() load.Request {
+	req := c.Request(c.Model, c.Spec)
 	req.Search = explorer.Options{MaxDepth: c.MaxDepth, MaxStates: c.MaxStates, Timeout: time.Duration(c.Timeout),
 		Continue: c.Continue, Coverage: c.Coverage, Sums: c.Digests, Keep: true}
 	return req
@@ -61,11 +63,11 @@ func (c *shardInitCommand) newRequest() load.Request {
 // Run begins the run.
 func (c *shardInitCommand) Run(env *environment) error {
 	if strings.ContainsAny(c.Dir, "\n\r") {
-		return usage("the directory name %q contains a line break, but task commands must fit on one line; choose another name", c.Dir)
+		return exit.Usage("the directory name %q contains a line break, but task commands must fit on one line; choose another name", c.Dir)
 	}
-	check := &checkCommand{asked: c.newRequest()}
-	check.asked.WithControls = true // An invalid control must not wait for the end of the run.
-	ctx, stop := interruptible()
+	check := &checkcmd.Command{Asked: c.NewRequest()}
+	check.Asked.WithControls = true // An invalid control must not wait for the end of the run.
+	ctx, stop := cmdbase.Interruptible()
 	defer stop()
 	env.Suite.WarnsOfMistakes = true
 	run, err := openShards(ctx, env, c.Dir, check)
@@ -76,7 +78,7 @@ func (c *shardInitCommand) Run(env *environment) error {
 	if err := run.Init(); err != nil {
 		return exit.Shard(run.name, err)
 	}
-	_, err = fmt.Fprintf(env.err, "mc: created a distributed run in the directory %s\nList its tasks: mc shard next --run %[1]s\nGet a script for a job scheduler: mc shard drive\n", program.Quote(c.Dir))
+	_, err = fmt.Fprintf(env.Err, "mc: created a distributed run in the directory %s\nList its tasks: mc shard next --run %[1]s\nGet a script for a job scheduler: mc shard drive\n", program.Quote(c.Dir))
 	if len(run.local) > 0 {
 		env.Warn(fmt.Sprintf("the tasks cover only the main search of %s; mc shard show will search its %s on one machine. "+
 			"To shard such a search, create another run with its constants in --set", run.name, english.List(run.local, "and")))
@@ -98,17 +100,17 @@ func unshardedSearches(t load.Target) (counts []string) {
 // shardedRun is an open distributed run.
 type shardedRun struct {
 	explorer.Shards
-	check *checkCommand
+	check *checkcmd.Command
 	name  string   // of the spec
 	local []string // the searches that no task covers
 }
 
 // openShards loads the spec of a check, and opens its distributed run in dir.
-func openShards(ctx context.Context, env *environment, dir string, check *checkCommand) (*shardedRun, error) {
-	if err := check.validate(env); err != nil {
+func openShards(ctx context.Context, env *environment, dir string, check *checkcmd.Command) (*shardedRun, error) {
+	if err := check.Validate(env.Environment); err != nil {
 		return nil, err
 	}
-	loader := env.loader(check.asked)
+	loader := env.Loader(check.Asked)
 	target, err := loader.One(ctx, "distribute")
 	if err != nil {
 		return nil, err
@@ -124,20 +126,20 @@ func openShards(ctx context.Context, env *environment, dir string, check *checkC
 func reopenShards(ctx context.Context, env *environment, dir string, memory report.Size, workers int, withControls bool) (*shardedRun, error) {
 	_, err := explorer.ReadShards(dir)
 	if errors.As(err, new(*explorer.NothingToResume)) || errors.Is(err, syscall.ENOTDIR) {
-		return nil, usage("%s contains no distributed run; create one with mc shard init", dir)
+		return nil, exit.Usage("%s contains no distributed run; create one with mc shard init", dir)
 	} else if err != nil {
 		return nil, exit.Shard(dir, err)
 	}
-	saved, err := env.readRun(dir)
+	saved, err := env.ReadRun(dir)
 	if err != nil {
 		return nil, exit.Shard(dir, err)
 	}
 	if saved.Request == nil {
-		return nil, usage("the run in %s was created by a different program; continue it with that program", dir)
+		return nil, exit.Usage("the run in %s was created by a different program; continue it with that program", dir)
 	}
-	check := restoredCheck(saved, resultFlags{})
-	check.asked.Search.Memory, check.asked.Search.Workers = uint64(memory), workers
-	check.asked.WithControls = withControls
+	check := checkcmd.Restored(saved, checkcmd.ResultFlags{})
+	check.Asked.Search.Memory, check.Asked.Search.Workers = uint64(memory), workers
+	check.Asked.WithControls = withControls
 	return openShards(ctx, env, dir, check)
 }
 
@@ -160,16 +162,16 @@ type shardNextCommand struct {
 // Run prints the tasks.
 func (c *shardNextCommand) Run(env *environment) error {
 	if c.Workers < 0 || c.TaskWorkers < 0 || c.MaxDepth < 0 {
-		return usage("--workers, --task-workers and --max-depth cannot be negative; omit them to use the defaults")
+		return exit.Usage("--workers, --task-workers and --max-depth cannot be negative; omit them to use the defaults")
 	}
 	dir, err := filepath.Abs(c.Dir)
 	if err != nil {
 		return err
 	}
 	if strings.ContainsAny(dir+c.Program, "\n\r") {
-		return usage("a task must fit on one line, but the directory %q or the program %q contains a line break; rename it", dir, c.Program)
+		return exit.Usage("a task must fit on one line, but the directory %q or the program %q contains a line break; rename it", dir, c.Program)
 	}
-	ctx, stop := startBudget(budget.Limits{Memory: uint64(c.Memory), Metered: true})
+	ctx, stop := cmdbase.StartBudget(budget.Limits{Memory: uint64(c.Memory), Metered: true})
 	defer stop()
 	env.Suite.WarnsOfMistakes = true
 	run, err := reopenShards(ctx, env, c.Dir, c.Memory, c.Workers, false)
@@ -183,10 +185,10 @@ func (c *shardNextCommand) Run(env *environment) error {
 		return notNext(ctx, run.name, err)
 	}
 	if !c.Quiet {
-		fmt.Fprintln(env.err, "mc: "+cmp.Or(suggest.RaiseShardLimit(c.Dir, stand), howFar(c.Dir, stand)))
+		fmt.Fprintln(env.Err, "mc: "+cmp.Or(suggest.RaiseShardLimit(c.Dir, stand), howFar(c.Dir, stand)))
 	}
 	for _, task := range stand.Tasks {
-		if _, err := fmt.Fprintln(env.out, c.line(dir, task)); err != nil {
+		if _, err := fmt.Fprintln(env.Out, c.line(dir, task)); err != nil {
 			return exit.IO(err)
 		}
 	}
@@ -242,9 +244,9 @@ type shardDoCommand struct {
 // Run does the task. What no retry cures is written down for mc shard next.
 func (c *shardDoCommand) Run(env *environment) error {
 	if c.Workers < 1 {
-		return usage("--workers must be at least 1")
+		return exit.Usage("--workers must be at least 1")
 	}
-	ctx, stop := startBudget(budget.Limits{Memory: uint64(c.Memory), Metered: true})
+	ctx, stop := cmdbase.StartBudget(budget.Limits{Memory: uint64(c.Memory), Metered: true})
 	defer stop()
 	run, err := reopenShards(ctx, env, c.Dir, c.Memory, min(c.Workers, 4*runtime.NumCPU()), false)
 	if err != nil {
@@ -286,18 +288,18 @@ func lasting(err error) bool {
 // shardShowCommand is mc shard show.
 type shardShowCommand struct {
 	Dir string `name:"run" required:"" placeholder:"DIR" help:"The run directory created by mc shard init."`
-	resultFlags
+	checkcmd.ResultFlags
 }
 
 // Run prints the result, or how far the run is.
 func (c *shardShowCommand) Run(env *environment) error {
-	return showShards(env, c.Dir, c.resultFlags, true)
+	return showShards(env, c.Dir, c.ResultFlags, true)
 }
 
 // showShards prints the result of a distributed run. For a run in progress, it prints the progress, and the result is inconclusive.
 // Unless maySearch is set, a run is also in progress while the searches of its grid or its controls remain.
-func showShards(env *environment, dir string, output resultFlags, maySearch bool) error {
-	ctx, stop := interruptible()
+func showShards(env *environment, dir string, output checkcmd.ResultFlags, maySearch bool) error {
+	ctx, stop := cmdbase.Interruptible()
 	defer stop()
 	run, err := reopenShards(ctx, env, dir, 0, 0, !maySearch)
 	if err != nil {
@@ -315,18 +317,18 @@ func showShards(env *environment, dir string, output resultFlags, maySearch bool
 				english.List(run.local, "and"), suggest.Command("shard", "show", "--run", dir))
 		}
 		if output.JSON || output.Output != "" {
-			return usage("the run in %s is unfinished and has no result yet: %s", dir, progress)
+			return exit.Usage("the run in %s is unfinished and has no result yet: %s", dir, progress)
 		}
-		if _, err := fmt.Fprintln(env.prose, progress); err != nil {
+		if _, err := fmt.Fprintln(env.Prose, progress); err != nil {
 			return exit.IO(err)
 		}
 		return exit.Status(judge.Inconclusive)
 	}
 	check := run.check
-	check.asked.AllFixes = output.JSON
-	check.resultFlags, check.resumeHint = output, suggest.RaiseShardLimit(dir, stand)
-	check.asked.Search.Result, check.asked.Runtime = stand.Result, effectFlags{}.runtime(0, check.asked.NoDeadlock)
-	return check.check(env)
+	check.Asked.AllFixes = output.JSON
+	check.ResultFlags, check.ResumeHint = output, suggest.RaiseShardLimit(dir, stand)
+	check.Asked.Search.Result, check.Asked.Runtime = stand.Result, cmdbase.EffectFlags{}.Runtime(0, check.Asked.NoDeadlock)
+	return check.Execute(env.Environment)
 }
 
 // shardDriveCommand is mc shard drive.
@@ -338,7 +340,7 @@ type shardDriveCommand struct {
 func (c *shardDriveCommand) Run(env *environment) error {
 	if c.Name == "" {
 		for _, d := range scheduler.Drivers {
-			if _, err := fmt.Fprintf(env.prose, "%-10s  %s\n", d.Name, d.What); err != nil {
+			if _, err := fmt.Fprintf(env.Prose, "%-10s  %s\n", d.Name, d.What); err != nil {
 				return exit.IO(err)
 			}
 		}
@@ -346,8 +348,8 @@ func (c *shardDriveCommand) Run(env *environment) error {
 	}
 	driver, found := scheduler.Named(c.Name)
 	if !found {
-		return usage("unknown scheduler %q; use one of %s", c.Name, scheduler.Names())
+		return exit.Usage("unknown scheduler %q; use one of %s", c.Name, scheduler.Names())
 	}
-	_, err := fmt.Fprint(env.out, program.Hint(driver.Text()))
+	_, err := fmt.Fprint(env.Out, program.Hint(driver.Text()))
 	return exit.IO(err)
 }

@@ -12,6 +12,7 @@ import (
 	"mc/internal/check/diagnose"
 	"mc/internal/check/load"
 	"mc/internal/check/replay"
+	"mc/internal/cli/cmdbase"
 	"mc/internal/cli/exit"
 	"mc/internal/cli/outfile"
 	"mc/internal/cli/suggest"
@@ -36,9 +37,9 @@ type showCommand struct {
 	Source bool `help:"Print the text of a built-in spec, TLA+ module or TLC configuration instead of a trace. Name a module or configuration with its extension."`
 
 	compareFlags
-	execFlag
-	limitFlags
-	variablesFlag
+	cmdbase.ExecFlag
+	cmdbase.LimitFlags
+	cmdbase.VariablesFlag
 	watchFlag
 }
 
@@ -48,47 +49,47 @@ func (c *showCommand) Run(env *environment) error {
 	if c.Source {
 		return c.printSource(env)
 	}
-	mayMeanDeck := c.Format == "" && c.Output != "" && filepath.Ext(c.Output) == "" && !isDirectory(c.Output) && !outfile.IsStream(c.Output)
+	mayMeanDeck := c.Format == "" && c.Output != "" && filepath.Ext(c.Output) == "" && !cmdbase.IsDirectory(c.Output) && !outfile.IsStream(c.Output)
 	c.choose()
 	format, ok := render.Find(c.Format)
 	if names := render.Names(); !ok {
 		return unknownFormat(c.Format, names)
 	}
-	if isDirectory(c.Output) && c.Format != "svg" {
-		return usage("-o %s is a directory, which receives SVG slides; remove --format, or name a file", c.Output)
+	if cmdbase.IsDirectory(c.Output) && c.Format != "svg" {
+		return exit.Usage("-o %s is a directory, which receives SVG slides; remove --format, or name a file", c.Output)
 	}
 	if c.compares() && !format.Beside {
 		besides := render.Names(func(f render.Format) bool { return f.Beside })
-		return usage("--format %s cannot compare protocol versions; use one of %s", c.Format, strings.Join(besides, ", "))
+		return exit.Usage("--format %s cannot compare protocol versions; use one of %s", c.Format, strings.Join(besides, ", "))
 	}
 	if c.compares() && c.Alone {
-		return usage("--alone disables the comparison that --as and --set request; use only one of them")
+		return exit.Usage("--alone disables the comparison that --as and --set request; use only one of them")
 	}
 	if len(c.Watch) > 0 && !slices.Contains([]string{"text", "markdown", "html"}, c.Format) {
-		return usage("--format %s cannot show the values of --watch; use text, markdown or html", c.Format)
+		return exit.Usage("--format %s cannot show the values of --watch; use text, markdown or html", c.Format)
 	}
 	if c.selectsSteps() && c.Format != "text" && c.Format != "svg" {
-		return usage("--format %s always has the whole trace; use --from and --until with text or svg", c.Format)
+		return exit.Usage("--format %s always has the whole trace; use --from and --until with text or svg", c.Format)
 	}
 	if mayMeanDeck {
-		env.notify(fmt.Sprintf("%s has no extension, so it receives text; for a deck of slides, name a directory, such as -o slides/", c.Output))
+		env.Notify(fmt.Sprintf("%s has no extension, so it receives text; for a deck of slides, name a directory, such as -o slides/", c.Output))
 	}
-	limits := c.limitFlags
+	limits := c.LimitFlags
 	if c.Minimize && c.Memory > 0 { // The limit is for the minimization, and the program needs memory beside it.
 		limits.Memory += 32 << 20
 	}
-	return limits.withinLimits(func(ctx context.Context) error {
+	return limits.WithinLimits(func(ctx context.Context) error {
 		if err := c.render(ctx, env, format); err != nil || ctx.Err() == nil {
 			return err
 		}
-		env.notify("warning: the output may lack details that only the model provides")
+		env.Notify("warning: the output may lack details that only the model provides")
 		return budget.Err(ctx)
 	})
 }
 
 // render loads the trace and writes it in a format.
 func (c *showCommand) render(ctx context.Context, env *environment, format render.Format) error {
-	loader := env.loader(load.Request{Overrides: load.Overrides{Set: c.Set}, Runtime: c.runtime(), Search: c.search()})
+	loader := env.Loader(load.Request{Overrides: load.Overrides{Set: c.Set}, Runtime: c.Runtime(), Search: c.Search()})
 	f, err := replay.Open(ctx, loader, c.Trace)
 	if err != nil {
 		return exit.Trace(c.Trace, err)
@@ -102,13 +103,13 @@ func (c *showCommand) render(ctx context.Context, env *environment, format rende
 			return err
 		}
 	}
-	c.prepareTrace(ctx, loader, f, !format.ReadsBack)
+	c.PrepareTrace(ctx, loader, f, !format.ReadsBack)
 	compare := suggest.CompareSaved(c.Trace, f)
 	if c.Minimize || len(c.Set) > 0 { // A replay would take other steps.
 		compare = ""
 	}
 	replay.AddRemainingCommand(loader, f, suggest.RemainingOf(compare))
-	o := renderOptions(suggest.Command("replay", c.Trace))
+	o := cmdbase.RenderOptions(suggest.Command("replay", c.Trace))
 	if f.Source == nil || format.Name == "script" || format.Branches || format.Drives { // A TLA+ trace has all that the other formats show.
 		if err := replay.AddDetails(ctx, loader, f, c.Trace, format, &o); err != nil {
 			return err
@@ -124,10 +125,10 @@ func (c *showCommand) render(ctx context.Context, env *environment, format rende
 	} else if format.Compares && !c.Alone {
 		o.Comparison = replay.WithFix(ctx, loader, f)
 	}
-	if format.Compares || isDirectory(c.Output) {
+	if format.Compares || cmdbase.IsDirectory(c.Output) {
 		o.Background = replay.Background(loader, f)
 	}
-	if isDirectory(c.Output) {
+	if cmdbase.IsDirectory(c.Output) {
 		replay.AddFix(ctx, loader, f, o.Comparison, c.As, &o.Background)
 	}
 	if c.compares() && format.Name != "text" {
@@ -143,17 +144,17 @@ func (c *showCommand) render(ctx context.Context, env *environment, format rende
 	if err != nil {
 		return err
 	}
-	if isDirectory(c.Output) {
+	if cmdbase.IsDirectory(c.Output) {
 		return env.writeDeck(c.Output, render.Deck(f, o))
 	}
 	if c.Output != "" {
-		return env.saveTrace(c.Output, f, from, c.Format, o)
+		return env.SaveTrace(c.Output, f, from, c.Format, o)
 	}
-	o.Text.Color, o.Text.Width = bool(env.colors), env.columns
+	o.Text.Color, o.Text.Width = bool(env.Colors), env.Columns
 	if c.Format == "text" {
-		return exit.IO(render.Render(env.prose, f, c.Format, o))
+		return exit.IO(render.Render(env.Prose, f, c.Format, o))
 	}
-	return exit.IO(render.Render(env.out, f, c.Format, o))
+	return exit.IO(render.Render(env.Out, f, c.Format, o))
 }
 
 func (c *showCommand) selectsSteps() bool { return c.From != nil || c.Until != nil }
@@ -172,7 +173,7 @@ func (c *showCommand) selectSteps(f *traces.File, o *render.Options) error {
 		return err
 	}
 	if until == 0 && last > 0 && (from > 0 || c.Format != "svg") {
-		return usage("--until 0 selects the initial state for an SVG image, and allows no later --from; the trace has steps 1 to %d", last)
+		return exit.Usage("--until 0 selects the initial state for an SVG image, and allows no later --from; the trace has steps 1 to %d", last)
 	}
 	o.Steps, o.Text.From, o.Text.Until = &stateview.Range{From: from, Until: until}, from, until
 	return nil
@@ -187,7 +188,7 @@ func (c *showCommand) choose() {
 	if f, known := render.For(c.Output); known {
 		c.Format = f.Name
 	}
-	if isDirectory(c.Output) {
+	if cmdbase.IsDirectory(c.Output) {
 		c.Format = "svg"
 	}
 }
@@ -195,7 +196,7 @@ func (c *showCommand) choose() {
 // least is the trace that breaks the same property with the least.
 func (c *showCommand) least(ctx context.Context, env *environment, loader *load.Loader, f *traces.File) (*traces.File, error) {
 	if f.Property.Name == "" {
-		return nil, usage("cannot minimize %s: the trace is not a counterexample to any property; remove --minimize", c.Trace)
+		return nil, exit.Usage("cannot minimize %s: the trace is not a counterexample to any property; remove --minimize", c.Trace)
 	}
 	entry, err := loader.ModelOf(ctx, f)
 	if err != nil {
@@ -206,7 +207,7 @@ func (c *showCommand) least(ctx context.Context, env *environment, loader *load.
 	if err != nil {
 		return nil, exit.Trace(c.Trace, err)
 	}
-	fmt.Fprintf(env.err, "mc: the minimized trace has %d steps (originally %d) and replays correctly%s\n", len(least.Steps), len(f.Steps), mayBeLess(short, limit))
+	fmt.Fprintf(env.Err, "mc: the minimized trace has %d steps (originally %d) and replays correctly%s\n", len(least.Steps), len(f.Steps), mayBeLess(short, limit))
 	if least.Closed, err = diagnose.FindFix(ctx, env.Models, entry, least); err != nil && ctx.Err() == nil {
 		return nil, err
 	}

@@ -7,14 +7,15 @@ import (
 	"slices"
 
 	"mc/internal/base/builtin"
+	"mc/internal/cli/cmdbase"
 	"mc/internal/cli/exit"
 )
 
 // printSource prints a built-in file. It ignores files on disk, so that the output
 // can be redirected to a file of the same name.
 func (c *showCommand) printSource(env *environment) error {
-	if c.Format != "" || c.Minimize || c.limitFlags != (limitFlags{}) || c.Alone || c.selectsSteps() || len(c.Watch) > 0 || c.compares() {
-		return usage("--source prints a file unchanged; remove every other flag except -o")
+	if c.Format != "" || c.Minimize || c.LimitFlags != (cmdbase.LimitFlags{}) || c.Alone || c.selectsSteps() || len(c.Watch) > 0 || c.compares() {
+		return exit.Usage("--source prints a file unchanged; remove every other flag except -o")
 	}
 	file, ok := env.Path(c.Trace)
 	for _, extension := range []string{"", ".tla"} {
@@ -23,18 +24,18 @@ func (c *showCommand) printSource(env *environment) error {
 		}
 	}
 	if !ok {
-		return usage("there is no built-in spec, TLA+ module or configuration %q; see mc list specs", c.Trace)
+		return exit.Usage("there is no built-in spec, TLA+ module or configuration %q; see mc list specs", c.Trace)
 	}
 	text, err := fs.ReadFile(env.Specs.Files, file)
 	if err != nil {
 		return err
 	}
 	if c.Output != "" {
-		return env.create(c.Output, func(out io.Writer) error {
+		return env.Create(c.Output, func(out io.Writer) error {
 			_, err := out.Write(text)
 			return err
 		})
 	}
-	_, err = env.out.Write(text)
+	_, err = env.Out.Write(text)
 	return exit.IO(err)
 }

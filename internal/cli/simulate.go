@@ -20,6 +20,7 @@ import (
 	"mc/internal/check/registry"
 	"mc/internal/check/replay"
 	"mc/internal/check/specfile"
+	"mc/internal/cli/cmdbase"
 	"mc/internal/cli/exit"
 	"mc/internal/cli/flagtype"
 	"mc/internal/cli/suggest"
@@ -36,11 +37,11 @@ type simulateCommand struct {
 	Check      []string `name:"check" aliases:"invariant" placeholder:"PROPERTY" help:"Comma-separated properties to check, or \"none\". Alias: --invariant."`
 	NoDeadlock bool     `help:"Do not check for deadlock, whatever the spec or TLC configuration says."`
 	Expect     []string `sep:"none" placeholder:"PROPERTY=VERDICT" help:"Accept this result for the property: FAILS, holds-within-bounds or vacuous. With unreachable, fail if a walk reaches the goal. Repeatable."`
-	modelFlags
-	predicateFlags
-	compileFlag
-	effectFlags
-	variablesFlag
+	cmdbase.ModelFlags
+	cmdbase.PredicateFlags
+	cmdbase.CompileFlag
+	cmdbase.EffectFlags
+	cmdbase.VariablesFlag
 
 	Seed        uint64        `default:"1" placeholder:"N" help:"Random seed. The same seed produces the same random walks. Default: 1."`
 	Walks       *uint64       `placeholder:"N" help:"Number of random walks. Default: 10000, or unlimited with --timeout."`
@@ -75,7 +76,7 @@ func (c *simulateCommand) Run(env *environment) error {
 	if err != nil {
 		return err
 	}
-	ctx, stop := startBudget(budget.Limits{Memory: uint64(c.Memory), Metered: true})
+	ctx, stop := cmdbase.StartBudget(budget.Limits{Memory: uint64(c.Memory), Metered: true})
 	defer stop()
 	req := c.request(o)
 	p, err := c.load(ctx, env, req)
@@ -85,25 +86,25 @@ func (c *simulateCommand) Run(env *environment) error {
 	o.Check, o.StopAtFirst = p.Job.Options.Check, p.Job.Options.StopAtFirst
 	maps.DeleteFunc(o.Weights, func(rule string, _ int) bool { return slices.Contains(p.Job.Without, rule) })
 	if c.Output != "" {
-		if err := env.writable(c.Output); err != nil {
+		if err := env.Writable(c.Output); err != nil {
 			return err
 		}
 	}
 	c.progress(env, &o)
 	s, stopped := p.Entry.Walk(ctx, p.Job, o)
 	if s == nil {
-		return errors.Join(exit.Search(p.Spec.Name, stopped), traceOutput(c.Output).saveError(env, &p, stopped))
+		return errors.Join(exit.Search(p.Spec.Name, stopped), cmdbase.TraceOutput(c.Output).SaveError(env.Environment, &p, stopped))
 	}
 	s.Log = p.Warnings
 	code := check.JudgeSimulation(s, p, c.Strict)
 	c.annotate(env, p, s)
-	loader := env.loader(req)
+	loader := env.Loader(req)
 	checker := check.Checker{Suite: &loader.Suite}
 	checker.DiagnoseSimulation(ctx, s, p)
 	for _, q := range s.Properties {
-		c.prepareTrace(ctx, loader, q.Trace, false)
+		c.PrepareTrace(ctx, loader, q.Trace, false)
 		replay.AddRemainingCommand(loader, q.Trace, "")
-		traceOutput(c.Output).addFlags(&p, q.Trace, nil)
+		cmdbase.TraceOutput(c.Output).AddFlags(&p, q.Trace, nil)
 	}
 	unsaved := c.save(ctx, env, loader, s, code == judge.OK && !s.Cut)
 	if unsaved != nil {
@@ -114,9 +115,9 @@ func (c *simulateCommand) Run(env *environment) error {
 	}
 	switch {
 	case stopped != nil && s.Broken():
-		env.notify("the simulation stopped early: " + stopped.Error())
+		env.Notify("the simulation stopped early: " + stopped.Error())
 	case stopped != nil:
-		env.notify(exit.AddHint(stopped).Error())
+		env.Notify(exit.AddHint(stopped).Error())
 	case code == judge.Inconclusive && s.Cut && s.Steps == 0:
 		return exit.AddHint(budget.TimedOut("the time limit ended before the first step"))
 	}
@@ -129,15 +130,15 @@ func (c *simulateCommand) options() (simulate.Options, error) {
 		Memory: uint64(c.Memory), Swarm: c.Swarm, Actions: c.actions(), KeepGoing: c.KeepGoing, Workers: c.Workers, Weights: map[string]int{}}
 	switch {
 	case c.Workers < 0:
-		return o, usage("--workers cannot be negative; omit it to use the default")
+		return o, exit.Usage("--workers cannot be negative; omit it to use the default")
 	case c.Depth != nil && *c.Depth < 1:
-		return o, usage("--depth must be at least 1, got %d; the default is %d", *c.Depth, simulate.DefaultDepth)
+		return o, exit.Usage("--depth must be at least 1, got %d; the default is %d", *c.Depth, simulate.DefaultDepth)
 	case c.Walks != nil && *c.Walks < 1:
-		return o, usage("--walks must be at least 1, got 0; the default is %d", defaultWalks)
+		return o, exit.Usage("--walks must be at least 1, got 0; the default is %d", defaultWalks)
 	case c.Walk != nil && *c.Walk > simulate.LastWalk:
-		return o, usage("--walk must be 0..%d, got %d", uint64(simulate.LastWalk), *c.Walk)
+		return o, exit.Usage("--walk must be 0..%d, got %d", uint64(simulate.LastWalk), *c.Walk)
 	case c.Workers > 1024:
-		return o, usage("--workers must be 1..1024, got %d", c.Workers)
+		return o, exit.Usage("--workers must be 1..1024, got %d", c.Workers)
 	}
 	if c.Depth != nil {
 		o.Depth = *c.Depth
@@ -174,27 +175,27 @@ func weight(given string) (rule string, n int, err error) {
 	rule, number, _ := strings.Cut(given, "=")
 	n, err = strconv.Atoi(number)
 	if err != nil || n < 0 || n > simulate.MaxWeight {
-		return "", 0, usage("--weight %s: expected ACTION=N, with N from 0 to %d", given, simulate.MaxWeight)
+		return "", 0, exit.Usage("--weight %s: expected ACTION=N, with N from 0 to %d", given, simulate.MaxWeight)
 	}
 	return rule, n, nil
 }
 
 func (c *simulateCommand) request(o simulate.Options) load.Request {
-	req := overrideFlags{modelFlags: c.modelFlags, predicateFlags: c.predicateFlags, Check: c.Check, NoDeadlock: c.NoDeadlock, Expect: c.Expect}.request(c.Model, c.Spec)
+	req := cmdbase.OverrideFlags{ModelFlags: c.ModelFlags, PredicateFlags: c.PredicateFlags, Check: c.Check, NoDeadlock: c.NoDeadlock, Expect: c.Expect}.Request(c.Model, c.Spec)
 	req.Search.Timeout, req.Search.Memory = o.Timeout, o.Memory
-	req.NoCompile, req.Runtime = c.NoCompile, c.runtime(c.Seed, c.NoDeadlock)
+	req.NoCompile, req.Runtime = c.NoCompile, c.Runtime(c.Seed, c.NoDeadlock)
 	req.Runtime.Simulate, req.Runtime.Depth, req.Runtime.Traces = true, o.Depth, cmp.Or(int(min(o.Walks, math.MaxInt32)), -1)
 	return req
 }
 
 // load loads the spec, and refuses the weights and properties that do not apply to it.
 func (c *simulateCommand) load(ctx context.Context, env *environment, req load.Request) (load.Target, error) {
-	p, err := env.loadOne(ctx, "simulate", req)
+	p, err := env.LoadOne(ctx, "simulate", req)
 	if err != nil {
 		return load.Target{}, err
 	}
-	env.warnControlsUnchecked(p.Spec)
-	env.warnIfBuiltin("simulate", []load.Target{p})
+	env.WarnControlsUnchecked(p.Spec)
+	env.WarnIfBuiltin("simulate", []load.Target{p})
 	v, err := p.Entry.Vocabulary(p.Job.Set)
 	if err != nil {
 		return load.Target{}, err
@@ -216,13 +217,13 @@ func (c *simulateCommand) weighable(p *load.Target, v *registry.Vocabulary) erro
 		case err != nil:
 			return err
 		case !isKnown:
-			return usage("--weight %s: %s has no action %q%s; see mc list actions", given, p.Entry.Name(), rule,
+			return exit.Usage("--weight %s: %s has no action %q%s; see mc list actions", given, p.Entry.Name(), rule,
 				model.Nearest(rule, v.RuleNames()))
 		case n == 0 || !slices.Contains(p.Job.Without, rule):
 		case slices.Contains(c.Without, rule):
-			return usage("--weight %s has no effect because --without %s disables the action; remove one of them", given, rule)
+			return exit.Usage("--weight %s has no effect because --without %s disables the action; remove one of them", given, rule)
 		default:
-			return usage("--weight %s has no effect because the spec %s disables the action; remove the weight", given, p.Spec.Name)
+			return exit.Usage("--weight %s has no effect because the spec %s disables the action; remove the weight", given, p.Spec.Name)
 		}
 	}
 	return nil
@@ -246,23 +247,23 @@ func walkable(p *load.Target, v *registry.Vocabulary) error {
 	if len(names) == 0 {
 		return nil
 	}
-	return usage("%s: cannot simulate %s: finite random walks cannot check liveness properties; use mc check, or select other properties with --check", p.Spec.Name, strings.Join(names, ", "))
+	return exit.Usage("%s: cannot simulate %s: finite random walks cannot check liveness properties; use mc check, or select other properties with --check", p.Spec.Name, strings.Join(names, ", "))
 }
 
 func (c *simulateCommand) progress(env *environment, o *simulate.Options) {
 	if !c.Quiet {
 		o.Discarding = func() {
-			fmt.Fprintln(env.err, "mc: hint: the walks discard most of the successors that they generate; --action-first is usually faster, but a seed then gives different walks")
+			fmt.Fprintln(env.Err, "mc: hint: the walks discard most of the successors that they generate; --action-first is usually faster, but a seed then gives different walks")
 		}
 	}
-	if c.Quiet || !env.errTTY {
+	if c.Quiet || !env.ErrIsTerminal {
 		return
 	}
 	last := time.Now()
 	o.Progress = func(walks, steps uint64) {
 		if time.Since(last) >= time.Second {
 			last = time.Now()
-			fmt.Fprintf(env.err, "mc: %d walks, %d steps\n", walks, steps)
+			fmt.Fprintf(env.Err, "mc: %d walks, %d steps\n", walks, steps)
 		}
 	}
 }
@@ -272,9 +273,9 @@ func (c *simulateCommand) annotate(env *environment, p load.Target, s *report.Si
 	s.Subject = report.Subject{Name: p.Spec.Name, Title: p.Spec.Title, Setup: check.Setup(p), Without: p.Spec.Without, Asked: p.Spec.Asked, Taken: p.Spec.Taken}
 	s.Again = func(walk uint64) string {
 		if c.Walk != nil {
-			return suggest.Repeat(env.args)
+			return suggest.Repeat(env.Args)
 		}
-		return fmt.Sprintf("%s --walk %d", suggest.Repeat(env.args), walk)
+		return fmt.Sprintf("%s --walk %d", suggest.Repeat(env.Args), walk)
 	}
 }
 
@@ -285,16 +286,16 @@ func (c *simulateCommand) save(ctx context.Context, env *environment, loader *lo
 	case c.Output == "":
 		return nil
 	case p == nil:
-		return traceOutput(c.Output).removeStale(env, loader, passed)
+		return cmdbase.TraceOutput(c.Output).RemoveStale(env.Environment, loader, passed)
 	}
-	format, o := formatOf(c.Output), renderOptions("")
-	if canReadBack(c.Output) {
-		o.Replay = replayHint(c.Output)
+	format, o := cmdbase.FormatOf(c.Output), cmdbase.RenderOptions("")
+	if cmdbase.CanReadBack(c.Output) {
+		o.Replay = cmdbase.ReplayHint(c.Output)
 	}
-	if err := addModelDetails(ctx, loader, format, p.Trace, &o); err != nil {
+	if err := cmdbase.AddModelDetails(ctx, loader, format, p.Trace, &o); err != nil {
 		return err
 	}
-	if err := env.saveTrace(c.Output, p.Trace, "", format.Name, o); err != nil {
+	if err := env.SaveTrace(c.Output, p.Trace, "", format.Name, o); err != nil {
 		return err
 	}
 	s.Replay = o.Replay
@@ -303,13 +304,13 @@ func (c *simulateCommand) save(ctx context.Context, env *environment, loader *lo
 
 func (c *simulateCommand) print(ctx context.Context, env *environment, t load.Target, loader *load.Loader, s *report.Simulation, code judge.Code) error {
 	if c.JSON {
-		return s.JSON(env.out)
+		return s.JSON(env.Out)
 	}
 	var properties []report.Property
 	for _, p := range s.Properties {
 		properties = append(properties, report.Property{Name: p.Name, Verdict: model.Verdict(p.Word())})
 	}
-	style := env.style(c.Verbose)
+	style := env.Style(c.Verbose)
 	result := check.Layout(s.Explanation(style, check.Labels(t, properties)), style)
 	result.Exit = new(int(code))
 	next := explanation.Commands{Compare: replayWithFix(s)}
@@ -318,7 +319,7 @@ func (c *simulateCommand) print(ctx context.Context, env *environment, t load.Ta
 		next.Remaining, next.StillFails = f.Closed.Check.Command(), replay.FailsWithFix(ctx, loader, f)
 	}
 	result.Next = next.Lines(style.Verbose) + result.Next
-	if result.NotChecked != nil && env.test == nil {
+	if result.NotChecked != nil && env.Test == nil {
 		result.Next += "To search every run, use " + suggest.Command("check") + ".\n"
 	}
 	if result.NotChecked != nil && t.Scenario != nil {
@@ -327,7 +328,7 @@ func (c *simulateCommand) print(ctx context.Context, env *environment, t load.Ta
 			result.NotChecked = append(result.NotChecked, check.BugsOfReleases)
 		}
 	}
-	return env.print(result)
+	return env.PrintPage(result)
 }
 
 // replayWithFix returns the commands that replay the printed counterexample with its fix, or "".

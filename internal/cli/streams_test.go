@@ -9,6 +9,7 @@ import (
 
 	"mc/internal/check/registry"
 	"mc/internal/check/suite"
+	"mc/internal/cli/checkcmd"
 	"mc/internal/forensics/postmortem"
 	"mc/internal/forensics/recording"
 	"mc/internal/forensics/validate"
@@ -41,7 +42,7 @@ type streamUse struct {
 }
 
 var streamUses = map[reflect.Type]streamUse{
-	reflect.TypeFor[checkCommand]():       {line: "check -q Stairs.tla", code: judge.Safety},
+	reflect.TypeFor[checkcmd.Command]():   {line: "check -q Stairs.tla", code: judge.Safety},
 	reflect.TypeFor[compareCommand]():     {line: "compare -q", code: judge.Usage},
 	reflect.TypeFor[simulateCommand]():    {line: "simulate -q Stairs.tla --seed 1", code: judge.Safety},
 	reflect.TypeFor[proveCommand]():       {line: "prove -q Stairs.tla --invariant TypeOK --invariant Small --max-int 3", code: judge.Safety},

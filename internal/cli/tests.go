@@ -14,6 +14,7 @@ import (
 	"mc/internal/check/load"
 	"mc/internal/check/registry"
 	"mc/internal/check/replay"
+	"mc/internal/cli/cmdbase"
 	"mc/internal/cli/exit"
 	"mc/internal/cli/flagtype"
 	"mc/internal/cli/outfile"
@@ -29,7 +30,7 @@ import (
 type testsCommand struct {
 	Spec  string `arg:"" optional:"" name:"spec" help:"A spec file, a TLA+ module, or the name of a built-in spec (see mc list specs)."`
 	Model string `placeholder:"NAME" help:"Use a built-in model with its default settings instead of a spec file (see mc list models)."`
-	modelFlags
+	cmdbase.ModelFlags
 
 	Trace string `placeholder:"TRACE" help:"Write one test with the steps of a trace: a file, or a name from mc list traces. The model must have the fix. A step that the fix disables is marked as with --refusals."`
 
@@ -55,9 +56,9 @@ func (c *testsCommand) Help() string {
 	return "The tests together take every transition of the model, shortest first. Each test is one line of JSON in the Informal Trace Format (ITF), with the action and its arguments at each step. This command checks no properties."
 }
 
-func (c *testsCommand) files() outfile.Plan {
-	plan := singleOutput(c.Output, c.Spec, c.Trace)
-	if isDirectory(c.Output) {
+func (c *testsCommand) Files() outfile.Plan {
+	plan := cmdbase.SingleOutput(c.Output, c.Spec, c.Trace)
+	if cmdbase.IsDirectory(c.Output) {
 		plan.Outputs, plan.Dirs = nil, []string{c.Output}
 	}
 	return plan
@@ -69,21 +70,21 @@ func (c *testsCommand) validate() error {
 		value *int
 	}{{"--walks", c.Walks}, {"--depth", c.Depth}, {"--max-states", c.MaxStates}, {"--max-tests", c.MaxTests}} {
 		if n := given(flag.value, 1); n < 1 {
-			return usage("%s must be at least 1, got %d", flag.name, n)
+			return exit.Usage("%s must be at least 1, got %d", flag.name, n)
 		}
 	}
 	hasLimit := c.Depth != nil || c.MaxStates != nil || c.MaxTests != nil
 	switch {
 	case c.Trace != "" && (c.Walks != nil || hasLimit || c.Refusals):
-		return usage("--trace selects the only test; remove --walks, --depth, --max-states, --max-tests and --refusals")
+		return exit.Usage("--trace selects the only test; remove --walks, --depth, --max-states, --max-tests and --refusals")
 	case c.Walks != nil && (c.MaxStates != nil || c.MaxTests != nil):
-		return usage("--max-states and --max-tests do not apply to random walks; limit them with --walks and --depth")
+		return exit.Usage("--max-states and --max-tests do not apply to random walks; limit them with --walks and --depth")
 	case !slices.Contains([]string{"", "itf", "quint"}, strings.ToLower(c.Format)):
-		return usage("unknown format %q; use --format itf or --format quint", c.Format)
+		return exit.Usage("unknown format %q; use --format itf or --format quint", c.Format)
 	case len(c.Except) > 0 && !c.Refusals:
-		return usage("--except requires --refusals; add --refusals, or disable an action with --without")
+		return exit.Usage("--except requires --refusals; add --refusals, or disable an action with --without")
 	case c.Walks == nil && c.Seed != nil:
-		return usage("--seed requires --walks; add --walks N or remove --seed")
+		return exit.Usage("--seed requires --walks; add --walks N or remove --seed")
 	}
 	return nil
 }
@@ -104,25 +105,25 @@ func (c *testsCommand) Run(env *environment) error {
 	if err := c.validate(); err != nil {
 		return err
 	}
-	ctx, stop := startBudget(budget.Limits{Time: time.Duration(c.Timeout), Memory: uint64(c.Memory), Metered: true})
+	ctx, stop := cmdbase.StartBudget(budget.Limits{Time: time.Duration(c.Timeout), Memory: uint64(c.Memory), Metered: true})
 	defer stop()
 	exploring, stopExploring := budget.Start(ctx, budget.Limits{Time: time.Duration(c.Timeout), Spent: time.Duration(c.Timeout) / 2, Metered: true})
 	defer stopExploring()
 	env.Suite.WarnsOfMistakes = true
-	req := overrideFlags{modelFlags: c.modelFlags}.request(c.Model, c.Spec)
+	req := cmdbase.OverrideFlags{ModelFlags: c.ModelFlags}.Request(c.Model, c.Spec)
 	req.Search.Timeout, req.Search.Memory = time.Duration(c.Timeout), uint64(c.Memory)
-	p, err := env.loadOne(ctx, "write tests for", req)
+	p, err := env.LoadOne(ctx, "write tests for", req)
 	if err != nil {
 		return err
 	}
-	if c.Output != "" && !isDirectory(c.Output) {
-		if err := env.writable(c.Output); err != nil {
+	if c.Output != "" && !cmdbase.IsDirectory(c.Output) {
+		if err := env.Writable(c.Output); err != nil {
 			return err
 		}
 	}
 	var trace *traces.File
 	if c.Trace != "" {
-		if trace, err = replay.Open(ctx, env.loader(load.Request{Search: req.Search}), c.Trace); err != nil {
+		if trace, err = replay.Open(ctx, env.Loader(load.Request{Search: req.Search}), c.Trace); err != nil {
 			return exit.Trace(c.Trace, err)
 		}
 	}
@@ -133,7 +134,7 @@ func (c *testsCommand) Run(env *environment) error {
 	}
 	e, err := testgen.NewExport(m, o)
 	if err != nil {
-		return usage("%s: %v", p.Spec.Name, err)
+		return exit.Usage("%s: %v", p.Spec.Name, err)
 	}
 	if err := e.Prepare(ctx, exploring); errors.Is(err, context.Canceled) {
 		return exit.Status(judge.Interrupted)
@@ -162,7 +163,7 @@ func testModel(p load.Target, trace *traces.File, o *testgen.ExportOptions) (m *
 	}
 	for _, action := range p.Spec.Without {
 		if trace != nil && !slices.Contains(trace.Without, action) {
-			return nil, usage("%s: the model omits %s, so the test could demand that code refuses it; remove --without or the spec key without", p.Spec.Name, action)
+			return nil, exit.Usage("%s: the model omits %s, so the test could demand that code refuses it; remove --without or the spec key without", p.Spec.Name, action)
 		}
 	}
 	if trace == nil {
@@ -171,7 +172,7 @@ func testModel(p load.Target, trace *traces.File, o *testgen.ExportOptions) (m *
 		m, err = o.SelectTrace(sys, trace)
 	}
 	if err != nil {
-		return nil, usage("%s: %v", p.Spec.Name, err)
+		return nil, exit.Usage("%s: %v", p.Spec.Name, err)
 	}
 	return m, nil
 }
@@ -180,19 +181,19 @@ func testModel(p load.Target, trace *traces.File, o *testgen.ExportOptions) (m *
 func (c *testsCommand) write(ctx context.Context, env *environment, e *testgen.Export) error {
 	switch {
 	case c.Output == "":
-		return testfiles.WriteLines(ctx, e, env.out)
-	case isDirectory(c.Output) && c.Trace != "":
+		return testfiles.WriteLines(ctx, e, env.Out)
+	case cmdbase.IsDirectory(c.Output) && c.Trace != "":
 		replaced, err := testfiles.WriteTraceTest(ctx, e, c.Output, c.Trace)
 		if replaced != "" {
-			env.notify("replaced the earlier test " + replaced)
+			env.Notify("replaced the earlier test " + replaced)
 		}
 		return err
-	case isDirectory(c.Output):
+	case cmdbase.IsDirectory(c.Output):
 		removed, err := testfiles.WriteDirectory(ctx, e, c.Output)
-		notifyRemoved(env.notify, removed)
+		cmdbase.NotifyRemoved(env.Notify, removed)
 		return err
 	}
-	return testfiles.WriteFile(ctx, e, env.outputs, c.Output)
+	return testfiles.WriteFile(ctx, e, env.Outputs, c.Output)
 }
 
 // explainKept returns the error of a run that kept the earlier tests.
@@ -235,9 +236,9 @@ func (c *testsCommand) conclude(env *environment, name string, m *testgen.Model,
 	for _, note := range e.Notes() {
 		remark += note + "\n"
 	}
-	out := env.prose
+	out := env.Prose
 	if c.Output == "" || outfile.IsStdout(c.Output) {
-		out = env.err
+		out = env.Err
 	}
 	fmt.Fprintf(out, "%s: wrote %s with %s%s (exit %d)\n%s", name, english.Count(e.Tests, "test"), english.Count(e.Steps, "step"), e.Coverage, code, remark)
 	if code != judge.OK {

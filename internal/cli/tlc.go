@@ -8,6 +8,7 @@ import (
 
 	"mc/internal/base/program"
 	"mc/internal/check/load"
+	"mc/internal/cli/cmdbase"
 	"mc/internal/cli/exit"
 	"mc/internal/cli/tlc"
 	"mc/internal/cli/tlc/launcher"
@@ -17,7 +18,7 @@ import (
 type tlcCommand struct {
 	Args     []string `arg:"" optional:"" name:"args" help:"TLC's arguments, and Java's -D and -Xmx options. mc tlc -help lists them."`
 	Launcher string   `placeholder:"DIR" help:"Write DIR/bin/java and exit. That program runs mc in place of TLC, and passes other Java programs to a real JVM."`
-	effectFlags
+	cmdbase.EffectFlags
 	Java bool `hidden:"" help:"Treat the arguments as those of java. The launcher uses this flag."`
 }
 
@@ -53,19 +54,19 @@ func (c *tlcCommand) Run(env *environment) error {
 	call := launcher.Call{Class: tlc.Checker, Args: c.Args}
 	if c.Java {
 		if call = launcher.Parse(c.Args, os.Getenv); tlc.Tools[call.Class] == nil {
-			return exit.Status(launcher.Forward(call, c.Args, env.streams[0], env.streams[1]))
+			return exit.Status(launcher.Forward(call, c.Args, env.Streams[0], env.Streams[1]))
 		}
 	}
-	ctx, stop := interruptible()
+	ctx, stop := cmdbase.Interruptible()
 	defer stop()
-	host := tlc.Host{Suite: env.loader(load.Request{Runtime: c.runtime(0, false)}).Suite, Version: version(), Out: env.out, Files: *env.outputs,
+	host := tlc.Host{Suite: env.Loader(load.Request{Runtime: c.Runtime(0, false)}).Suite, Version: cmdbase.Version(), Out: env.Out, Files: *env.Outputs,
 		JVMOptions: call.Options, ClassPath: call.ClassPath, FindConfig: load.FindConfig}
 	return exit.Status(tlc.Tools[call.Class](ctx, host, call.Args))
 }
 
 func (c *tlcCommand) writeLauncher(env *environment) error {
 	if len(c.Args) > 0 {
-		return usage("--launcher takes only a directory; remove %s", program.Quote(c.Args[0]))
+		return exit.Usage("--launcher takes only a directory; remove %s", program.Quote(c.Args[0]))
 	}
 	var flags []string
 	if c.AllowExec {
@@ -75,7 +76,7 @@ func (c *tlcCommand) writeLauncher(env *environment) error {
 	if err != nil {
 		return err
 	}
-	_, err = fmt.Fprintf(env.out, "Wrote the launcher %s\nFor scripts, put its directory first on PATH. If a script needs a jar, give it the placeholder %s\nFor VS Code, set tlaplus.java.home to %s\n",
+	_, err = fmt.Fprintf(env.Out, "Wrote the launcher %s\nFor scripts, put its directory first on PATH. If a script needs a jar, give it the placeholder %s\nFor VS Code, set tlaplus.java.home to %s\n",
 		launcher.Path(home), launcher.Jar(home), home)
 	return exit.IO(err)
 }

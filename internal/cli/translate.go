@@ -10,6 +10,7 @@ import (
 
 	"mc/internal/base/fileguard"
 	"mc/internal/base/program"
+	"mc/internal/cli/cmdbase"
 	"mc/internal/cli/exit"
 	"mc/internal/report/judge"
 	"mc/internal/tla/pluscal"
@@ -33,10 +34,10 @@ func (c *translateCommand) Help() string {
 func (c *translateCommand) Run(env *environment) error {
 	code := judge.OK
 	for _, path := range c.Modules {
-		if filepath.Ext(path) == "" && !isDirectory(path) {
+		if filepath.Ext(path) == "" && !cmdbase.IsDirectory(path) {
 			path += ".tla"
 		}
-		code = judge.Worse(code, env.exitCode(c.translate(env, path)))
+		code = judge.Worse(code, env.ExitCode(c.translate(env, path)))
 	}
 	return exit.Status(code)
 }
@@ -45,9 +46,9 @@ func (c *translateCommand) translate(env *environment, path string) error {
 	text, err := pcaltrans.ReadForUpdate(path)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
-		return usage("the module %s does not exist; check the path", path)
-	case isDirectory(path):
-		return usage("%s is a directory; name the modules in it", path)
+		return exit.Usage("the module %s does not exist; check the path", path)
+	case cmdbase.IsDirectory(path):
+		return exit.Usage("%s is a directory; name the modules in it", path)
 	case errors.As(err, new(*fs.PathError)):
 		return exit.IO(err)
 	case err != nil:
@@ -64,22 +65,22 @@ func (c *translateCommand) translate(env *environment, path string) error {
 		message := fmt.Sprintf("%s: syntax error: %s\n  %s", place(e.Pos), e.Msg, e.Note())
 		return exit.WithCode(errors.New(strings.TrimSpace(message)), judge.BadModule)
 	} else if err != nil {
-		return usage("%s: %v", path, err)
+		return exit.Usage("%s: %v", path, err)
 	}
 	for _, warning := range r.Warnings {
-		fmt.Fprintf(env.err, "mc: warning: %s: %s\n", place(warning.Pos), warning.Msg)
+		fmt.Fprintf(env.Err, "mc: warning: %s: %s\n", place(warning.Pos), warning.Msg)
 	}
 	if r.Options.ReportLabels {
 		for _, l := range r.AddedLabels {
-			fmt.Fprintf(env.out, "%s: added the label %s at %v\n", path, l.Name, l.At)
+			fmt.Fprintf(env.Out, "%s: added the label %s at %v\n", path, l.Name, l.At)
 		}
 	}
 	switch {
 	case c.Check && isCurrent, r.IsWrittenIn(text):
-		fmt.Fprintf(env.out, "%s: the translation is up to date\n", path)
+		fmt.Fprintf(env.Out, "%s: the translation is up to date\n", path)
 		return nil
 	case c.Check:
-		fmt.Fprintf(env.out, "%s: the translation is not up to date; run %s translate %s\n", path, program.Name(), program.Quote(path))
+		fmt.Fprintf(env.Out, "%s: the translation is not up to date; run %s translate %s\n", path, program.Name(), program.Quote(path))
 		return exit.Status(judge.Unmet)
 	case r.Handwritten:
 		if err := fileguard.Writable(path); err != nil {
@@ -89,12 +90,12 @@ func (c *translateCommand) translate(env *environment, path string) error {
 		if err != nil {
 			return notUpdated(path, fmt.Errorf("its old translation may contain edits, and saving a copy failed: %w", err))
 		}
-		fmt.Fprintf(env.out, "%s: the old translation was edited or has no checksum; saved a copy as %s\n", path, backup)
+		fmt.Fprintf(env.Out, "%s: the old translation was edited or has no checksum; saved a copy as %s\n", path, backup)
 	}
 	if err := fileguard.Update(path, []byte(r.Text)); err != nil {
 		return notUpdated(path, err)
 	}
-	fmt.Fprintf(env.out, "%s: wrote the translation\n", path)
+	fmt.Fprintf(env.Out, "%s: wrote the translation\n", path)
 	return nil
 }
 

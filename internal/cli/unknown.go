@@ -15,6 +15,7 @@ import (
 	"mc/internal/base/lazyregexp"
 	"mc/internal/check/names"
 	"mc/internal/check/specfile"
+	"mc/internal/cli/exit"
 	"mc/internal/cli/guess"
 	"mc/internal/cli/suggest"
 	"mc/traces/render"
@@ -99,18 +100,18 @@ func (m *mistake) more() string {
 func (m *mistake) unknownFlag(flag string) error {
 	problem := "unknown flag " + flag
 	if remark := m.remark(flag); remark != "" {
-		return usage("%s. %s", problem, remark)
+		return exit.Usage("%s. %s", problem, remark)
 	}
-	if flag == "--mode" && m.env.modes() != nil && slices.ContainsFunc(m.command.Flags, func(f *kong.Flag) bool { return f.Name == "release" }) {
-		return usage("%s. A mode is a design, and this command needs a real release; use --release, or run %s", problem, suggest.Command("compare"))
+	if flag == "--mode" && m.env.Modes() != nil && slices.ContainsFunc(m.command.Flags, func(f *kong.Flag) bool { return f.Name == "release" }) {
+		return exit.Usage("%s. A mode is a design, and this command needs a real release; use --release, or run %s", problem, suggest.Command("compare"))
 	}
 	if best := guess.Best(flag, slices.Concat(m.flagChoices(m.command), m.settingChoices())); best != nil {
 		return m.suggest(problem, best)
 	}
 	if owners := m.commandsWith(flag); owners != nil && m.command.Parent == nil {
-		return usage("%s needs a command before it, such as %s. %s", flag, english.List(owners, "or"), m.more())
+		return exit.Usage("%s needs a command before it, such as %s. %s", flag, english.List(owners, "or"), m.more())
 	} else if owners != nil {
-		return usage("%s; it is a flag of %s. %s", problem, english.List(owners, "and"), m.more())
+		return exit.Usage("%s; it is a flag of %s. %s", problem, english.List(owners, "and"), m.more())
 	}
 	if strings.Contains(strings.TrimLeft(flag, "-"), "-") { // Only a single word can stand for a command.
 		return m.suggest(problem, nil)
@@ -122,7 +123,7 @@ func (m *mistake) unknownFlag(flag string) error {
 // unexpectedArgument answers an unknown command, or an argument for which the command has no place.
 func (m *mistake) unexpectedArgument(word string) error {
 	if len(m.command.Children) == 0 {
-		if option := m.env.versionOption(m.command, word); option != "" && m.env.modes().Mode(word) == nil {
+		if option := m.env.versionOption(m.command, word); option != "" && m.env.Modes().Mode(word) == nil {
 			return m.suggest("unexpected argument "+word, []guess.Choice{{Text: option}})
 		}
 		return m.suggest("unexpected argument "+word, guess.Best(word, m.flagChoices(m.command)))
@@ -136,10 +137,10 @@ func (m *mistake) unexpectedArgument(word string) error {
 		best = guess.Best(word, choices)
 	}
 	if owners := m.commandsWith("--" + word); best == nil && owners != nil {
-		return usage("%s; --%s is a flag of %s. %s", problem, word, english.List(owners, "and"), m.more())
+		return exit.Usage("%s; --%s is a flag of %s. %s", problem, word, english.List(owners, "and"), m.more())
 	}
 	if best == nil && m.command.Parent == nil {
-		return usage("%s. %s To look up a term, run %s", problem, m.more(), suggest.Command("explain", word))
+		return exit.Usage("%s. %s To look up a term, run %s", problem, m.more(), suggest.Command("explain", word))
 	}
 	return m.suggest(problem, best)
 }
@@ -147,7 +148,7 @@ func (m *mistake) unexpectedArgument(word string) error {
 // suggest lists the choices, and describes each one in a line.
 func (m *mistake) suggest(problem string, choices []guess.Choice) error {
 	if choices == nil {
-		return usage("%s. %s", problem, m.more())
+		return exit.Usage("%s. %s", problem, m.more())
 	}
 	var quoted []string
 	rows, width := m.env.newHelpPage(), 0
@@ -161,7 +162,7 @@ func (m *mistake) suggest(problem string, choices []guess.Choice) error {
 			rows.row(c.Text, width, strings.TrimSuffix(first, "."))
 		}
 	}
-	return usage("%s, did you mean %s?\n%s%s", problem, english.List(quoted, "or"), rows, m.more())
+	return exit.Usage("%s, did you mean %s?\n%s%s", problem, english.List(quoted, "or"), rows, m.more())
 }
 
 func (m *mistake) synonyms(name string) []string {
@@ -185,7 +186,7 @@ func (m *mistake) flagChoices(command *kong.Node) (choices []guess.Choice) {
 			continue
 		}
 		c := guess.Choice{Text: "--" + f.Name, Names: append([]string{f.Name}, f.Aliases...), Synonyms: m.synonyms("--" + f.Name), Help: f.Help}
-		if catalog := m.env.modes(); catalog != nil && slices.Contains(c.Names, "mode") {
+		if catalog := m.env.Modes(); catalog != nil && slices.Contains(c.Names, "mode") {
 			for _, mode := range catalog.Modes {
 				choices = append(choices, guess.Choice{Text: c.Text + " " + mode.Name, Synonyms: []string{mode.Name}, Help: mode.Summary})
 			}
@@ -233,7 +234,7 @@ func (m *mistake) settingChoices() (choices []guess.Choice) {
 // of the command, by the parameter's constant.
 func (m *mistake) absentParameters() map[string][]string {
 	words := map[string][]string{}
-	if catalog := m.env.modes(); catalog != nil {
+	if catalog := m.env.Modes(); catalog != nil {
 		for _, p := range catalog.Parameters {
 			spellings := append([]string{p.Name}, p.Aliases...)
 			if !slices.ContainsFunc(spellings, func(name string) bool { return hasFlag(m.command, "--"+name) }) {
@@ -256,7 +257,7 @@ func unknownFormat(given string, known []string) error {
 	if best := guess.Best(given, choices); len(best) == 1 {
 		hint = `, did you mean "` + best[0].Text + `"`
 	}
-	return usage("--format %s: unknown format%s; use one of %s", given, hint, strings.Join(known, ", "))
+	return exit.Usage("--format %s: unknown format%s; use one of %s", given, hint, strings.Join(known, ", "))
 }
 
 func hasFlag(command *kong.Node, flag string) bool {
@@ -292,7 +293,7 @@ func (m *mistake) topicChoices() (choices []guess.Choice) {
 	for _, name := range m.env.listNames() {
 		add(name, "list")
 	}
-	if catalog := m.env.modes(); catalog != nil {
+	if catalog := m.env.Modes(); catalog != nil {
 		add("modes", "list")
 		for _, name := range catalog.Names() {
 			add(name, "check", "--mode")
@@ -337,8 +338,8 @@ var errVersionAlone = errors.New("--version prints the version of mc, and takes 
 func (m *mistake) misusedVersion() error {
 	for _, c := range m.flagChoices(m.command) {
 		if slices.Contains(c.Synonyms, "version") {
-			return usage("%w. To select a version of the modeled system, use %s", errVersionAlone, c.Text)
+			return exit.Usage("%w. To select a version of the modeled system, use %s", errVersionAlone, c.Text)
 		}
 	}
-	return usage("%w. %s", errVersionAlone, m.more())
+	return exit.Usage("%w. %s", errVersionAlone, m.more())
 }

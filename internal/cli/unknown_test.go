@@ -13,6 +13,7 @@ import (
 	"mc/internal/check/modes"
 	"mc/internal/check/registry"
 	"mc/internal/check/suite"
+	"mc/internal/cli/cmdbase"
 	"mc/invariants/kafka"
 	"mc/specs"
 )
@@ -20,7 +21,7 @@ import (
 // A synonym of a renamed command or flag would never be suggested.
 func TestSynonymsHaveTargets(t *testing.T) {
 	s := suite.Suite{Models: registry.Models{registry.Of(*kafka.Template)}, Specs: suite.Specs{Files: specs.Files}}
-	env := newEnvironment(s, nil, io.Discard, io.Discard)
+	env := &environment{cmdbase.NewEnvironment(s, nil, io.Discard, io.Discard)}
 	all, text := env.parser(&commands{}, nil).Model.Children, env.helpText()
 	names := slices.Concat(slices.Collect(maps.Keys(synonyms)), slices.Collect(maps.Keys(text.Synonyms)))
 	for _, kind := range slices.Concat(genericKinds, text.Files) {

@@ -13,6 +13,7 @@ import (
 	"mc/internal/base/program"
 	"mc/internal/check/names"
 	"mc/internal/check/registry"
+	"mc/internal/cli/cmdbase"
 	"mc/internal/cli/exit"
 	"mc/internal/cli/outfile"
 	"mc/internal/cli/progress"
@@ -56,12 +57,12 @@ func (c *validateCommand) Run(env *environment) error {
 		return err
 	}
 	if q.Set, err = names.Explicit(entry, q.Set); err != nil {
-		return usage("%v", err)
+		return exit.Usage("%v", err)
 	}
-	o := validate.Options{Version: version(), Memory: cmp.Or(uint64(c.Memory), explorer.DefaultMemory().Bytes)}
-	ctx, stop := startBudget(budget.Limits{Memory: uint64(c.Memory), Metered: true})
+	o := validate.Options{Version: cmdbase.Version(), Memory: cmp.Or(uint64(c.Memory), explorer.DefaultMemory().Bytes)}
+	ctx, stop := cmdbase.StartBudget(budget.Limits{Memory: uint64(c.Memory), Metered: true})
 	defer stop()
-	line := &progress.Line{Out: env.status, Terminal: env.errTTY}
+	line := &progress.Line{Out: env.Status, Terminal: env.ErrIsTerminal}
 	if !c.Quiet {
 		q.Progress = line.Say
 		o.Progress = func(told, lines, places int) {
@@ -75,7 +76,7 @@ func (c *validateCommand) Run(env *environment) error {
 	case err != nil && ctx.Err() != nil:
 		return exit.WithCode(errors.New("interrupted before the logs were checked"), judge.Interrupted)
 	case errors.As(err, &bad):
-		return usage("%v", err)
+		return exit.Usage("%v", err)
 	case err != nil:
 		return exit.Fault(err)
 	}
@@ -129,21 +130,21 @@ func (c *validateCommand) entry(env *environment) (*registry.Entry, error) {
 		names = append(names, e.Name())
 	}
 	if len(names) == 0 {
-		return nil, usage("no model in this program supports log validation")
+		return nil, exit.Usage("no model in this program supports log validation")
 	}
-	return nil, usage("model %q does not support log validation; use one of %s", c.Model, strings.Join(names, ", "))
+	return nil, exit.Usage("model %q does not support log validation; use one of %s", c.Model, strings.Join(names, ", "))
 }
 
 func (c *validateCommand) query() (evidence.Query, error) {
 	q := evidence.Query{Paths: c.Paths, Topic: c.Topic, Partition: c.Partition, Since: c.Since, Until: c.Until,
 		Release: c.Release, Set: map[string]string{}, MaxStates: c.Places}
 	if c.Places < 0 || c.Partition != nil && *c.Partition < 0 {
-		return q, usage("--places and --partition cannot be negative")
+		return q, exit.Usage("--places and --partition cannot be negative")
 	}
 	for _, s := range c.Set {
 		name, value, is := strings.Cut(s, "=")
 		if !is {
-			return q, usage("--set needs NAME=VALUE; got %q", s)
+			return q, exit.Usage("--set needs NAME=VALUE; got %q", s)
 		}
 		q.Set[name] = value
 	}
@@ -153,16 +154,16 @@ func (c *validateCommand) query() (evidence.Query, error) {
 // print writes the trace and the result. It prints the result even if the trace cannot be written.
 func (c *validateCommand) print(env *environment, v *validate.Validation) (err error) {
 	if c.Output != "" && v.Trace != nil {
-		err = env.create(c.Output, func(out io.Writer) error { return v.Trace.Write(out) })
+		err = env.Create(c.Output, func(out io.Writer) error { return v.Trace.Write(out) })
 	}
 	if c.JSON {
-		return cmp.Or(err, exit.IO(v.JSON(env.out)))
+		return cmp.Or(err, exit.IO(v.JSON(env.Out)))
 	}
-	if err := cmp.Or(err, exit.IO(v.Text(env.prose, env.style(c.Verbose), c.Steps))); err != nil {
+	if err := cmp.Or(err, exit.IO(v.Text(env.Prose, env.Style(c.Verbose), c.Steps))); err != nil {
 		return err
 	}
 	if hints := c.hints(env, v); len(hints) > 0 {
-		_, err = fmt.Fprintf(env.out, "\n%s\n", strings.Join(hints, "\n"))
+		_, err = fmt.Fprintf(env.Out, "\n%s\n", strings.Join(hints, "\n"))
 	}
 	return exit.IO(err)
 }
@@ -194,7 +195,7 @@ func (c *validateCommand) hints(env *environment, v *validate.Validation) (lines
 			program.Hint("To try the same steps on another release, use mc replay with --as RELEASE."))
 	case len(v.Broken) > 0:
 		command := program.Hint("  mc validate -o trace.json")
-		for _, arg := range env.args[slices.Index(env.args, "validate")+1:] {
+		for _, arg := range env.Args[slices.Index(env.Args, "validate")+1:] {
 			command += " " + program.Quote(arg)
 		}
 		lines = append(lines, "To save the events that mc reconstructed from the logs as a trace file, run:", command)

@@ -50,9 +50,9 @@ func withTermsHint(err error) error {
 	case !ok:
 		return err
 	case problem.Unknown:
-		return usage("%v\nList the terms: %s", err, suggest.Command("list", "terms"))
+		return exit.Usage("%v\nList the terms: %s", err, suggest.Command("list", "terms"))
 	}
-	return usage("%v", err)
+	return exit.Usage("%v", err)
 }
 
 // checkWindow validates --from and --until for a trace that ends with step last. An until of 0 is always valid.
@@ -63,11 +63,11 @@ func checkWindow(from, until, last int) error {
 	}
 	switch {
 	case from < 0 || from > last:
-		return usage("--from %d: the trace has %s", from, steps)
+		return exit.Usage("--from %d: the trace has %s", from, steps)
 	case until < 0 || until > last:
-		return usage("--until %d: the trace has %s", until, steps)
+		return exit.Usage("--until %d: the trace has %s", until, steps)
 	case until > 0 && from > until:
-		return usage("--from %d is after --until %d; swap them", from, until)
+		return exit.Usage("--from %d is after --until %d; swap them", from, until)
 	}
 	return nil
 }

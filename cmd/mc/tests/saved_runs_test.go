@@ -43,7 +43,7 @@ func TestRebuiltProgram(t *testing.T) {
 	testtier.FullOnly(t)
 	bin := t.TempDir()
 	buildEdited(t, filepath.Join(bin, "harmless.exe"),
-		sourceEdit{"internal/cli/environment.go", "func version() string {", "func version() string { return \"v9.9.9\" }\nfunc _() string {"},
+		sourceEdit{"internal/cli/cmdbase/environment.go", "func Version() string {", "func Version() string { return \"v9.9.9\" }\nfunc _() string {"},
 		sourceEdit{"explorer/errors.go", `"another process is using `, `"a reworded process is using `},
 		sourceEdit{"model/kafka/actionparams.go", "Doc: doc,", `Doc: "Reworded. " + doc,`},
 		sourceEdit{"model/kafka/internal/protocol/state.go", "type State struct {", "type State struct {\nUnused [64]uint8"})

@@ -160,3 +160,14 @@ func TestFewPackagesAreCompiledAgain(t *testing.T) {
 		t.Errorf("the tests compile %d packages again, and the limit is %d:\n%s", len(again), limit, strings.Join(again, "\n"))
 	}
 }
+
+// A test with one Go invariant should not compile the other commands of mc.
+func TestKafkatestCompilesOnlyTheCheck(t *testing.T) {
+	testtier.Long(t)
+	unneeded := []string{"mc/internal/teaching", "mc/internal/forensics", "github.com/hashicorp", "net/http"}
+	for _, dep := range list(t)["mc/kafkatest"].Deps {
+		if dep == "mc/internal/cli" || atHome(dep, unneeded) {
+			t.Errorf("kafkatest depends on %s", dep)
+		}
+	}
+}

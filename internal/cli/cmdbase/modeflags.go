@@ -1,4 +1,4 @@
-package cli
+package cmdbase
 
 import (
 	"fmt"
@@ -9,16 +9,17 @@ import (
 
 	"mc/internal/check/load"
 	"mc/internal/check/modes"
+	"mc/internal/cli/exit"
 	"mc/internal/cli/suggest"
 )
 
 // This file declares the flags that a program's modes supply.
 
-// singleMode is the --mode flag of a command that takes one mode.
-type singleMode string
+// SingleMode is the --mode flag of a command that takes one mode.
+type SingleMode string
 
 // Decode refuses a second mode, which would otherwise replace the first one without notice.
-func (m *singleMode) Decode(ctx *kong.DecodeContext) error {
+func (m *SingleMode) Decode(ctx *kong.DecodeContext) error {
 	var name string
 	if err := ctx.Scan.PopValueInto("mode", &name); err != nil {
 		return err
@@ -26,47 +27,47 @@ func (m *singleMode) Decode(ctx *kong.DecodeContext) error {
 	if *m != "" && !strings.EqualFold(string(*m), name) {
 		return fmt.Errorf("cannot use both %s and %s; remove one of them, or run %s", *m, name, suggest.Command("compare", string(*m), name))
 	}
-	*m = singleMode(name)
+	*m = SingleMode(name)
 	return nil
 }
 
-// requireOneRelease refuses a command line in which the last --release replaces a different one.
-func requireOneRelease(args []string, last string) error {
+// RequireOneRelease refuses a command line in which the last --release replaces a different one.
+func RequireOneRelease(args []string, last string) error {
 	for i, arg := range args {
 		name, found := strings.CutPrefix(arg, "--release=")
 		if i > 0 && args[i-1] == "--release" {
 			name, found = arg, true
 		}
 		if found && name != last {
-			return usage("--release: cannot use both %s and %s; remove one of them, or run %s", name, last, suggest.Command("compare", name, last))
+			return exit.Usage("--release: cannot use both %s and %s; remove one of them, or run %s", name, last, suggest.Command("compare", name, last))
 		}
 	}
 	return nil
 }
 
-// parameterFlags has one flag for each parameter of the modes.
-type parameterFlags struct{ kong.Plugins }
+// ParameterFlags has one flag for each parameter of the modes.
+type ParameterFlags struct{ kong.Plugins }
 
-// refuseModes returns an error if the comma-separated versions of a flag include the name of a mode.
-func (env *environment) refuseModes(flag, versions string) error {
+// RefuseModes returns an error if the comma-separated versions of a flag include the name of a mode.
+func (env *Environment) RefuseModes(flag, versions string) error {
 	for name := range strings.SplitSeq(versions, ",") {
 		if err := (load.Host{Suite: env.Suite, OptionPrefix: "--"}).RefuseMode(flag+" "+versions, name); err != nil {
-			return usage("%v", err)
+			return exit.Usage("%v", err)
 		}
 	}
 	return nil
 }
 
-// modes returns the program's modes, or nil. A command that needs them reports why they are missing.
-func (env *environment) modes() *modes.Catalog {
+// Modes returns the program's modes, or nil. A command that needs them reports why they are missing.
+func (env *Environment) Modes() *modes.Catalog {
 	catalog, _, _ := load.Host{Suite: env.Suite}.Modes()
 	return catalog
 }
 
-// withDefaultMode selects the default mode if a request has settings but nothing to apply them to.
+// WithDefaultMode selects the default mode if a request has settings but nothing to apply them to.
 // If a setting names a version, it selects the modes' model instead, because a mode turns off that version's bugs.
-func (env *environment) withDefaultMode(req load.Request) load.Request {
-	if !selectsNothing(req) || len(req.Set) == 0 {
+func (env *Environment) WithDefaultMode(req load.Request) load.Request {
+	if !SelectsNothing(req) || len(req.Set) == 0 {
 		return req
 	}
 	catalog, entry, err := load.Host{Suite: env.Suite}.Modes()
@@ -82,9 +83,9 @@ func (env *environment) withDefaultMode(req load.Request) load.Request {
 	return req
 }
 
-// declareModeFlags adds the flags of the parameters to c.
-func (env *environment) declareModeFlags(c *commands) {
-	catalog := env.modes()
+// declareModeFlags adds the flags of the parameters to the commands of a grammar.
+func (env *Environment) declareModeFlags(grammar any) {
+	catalog := env.Modes()
 	if catalog == nil {
 		return
 	}
@@ -96,10 +97,10 @@ func (env *environment) declareModeFlags(c *commands) {
 		}
 		fields = append(fields, reflect.StructField{Name: fmt.Sprint("P", i), Type: reflect.TypeFor[*int](), Tag: reflect.StructTag(tag)})
 	}
-	declareParameters(reflect.ValueOf(c).Elem(), reflect.StructOf(fields))
+	declareParameters(reflect.ValueOf(grammar).Elem(), reflect.StructOf(fields))
 }
 
-// declareParameters gives the flags to each command below parent that embeds parameterFlags.
+// declareParameters gives the flags to each command below parent that embeds ParameterFlags.
 func declareParameters(parent reflect.Value, flags reflect.Type) {
 	for field, command := range parent.Fields() {
 		if _, isCommand := field.Tag.Lookup("cmd"); !isCommand {
@@ -112,12 +113,12 @@ func declareParameters(parent reflect.Value, flags reflect.Type) {
 	}
 }
 
-func (f *parameterFlags) declare(flags reflect.Type) {
+func (f *ParameterFlags) declare(flags reflect.Type) {
 	f.Plugins = kong.Plugins{reflect.New(flags).Interface()}
 }
 
-// values returns the parameters that the command line sets.
-func (f parameterFlags) values() map[string]int {
+// Values returns the parameters that the command line sets.
+func (f ParameterFlags) Values() map[string]int {
 	values := map[string]int{}
 	for _, flags := range f.Plugins {
 		for field, value := range reflect.ValueOf(flags).Elem().Fields() {

@@ -1,4 +1,4 @@
-package cli
+package cmdbase
 
 import (
 	"cmp"
@@ -11,10 +11,10 @@ import (
 	"mc/internal/report"
 )
 
-// saveBugs writes a trace and an HTML report to a directory for each bug of a release.
+// SaveBugs writes a trace and an HTML report to a directory for each bug of a release.
 // The files are named after the fixes, so that a later run replaces only those of the same bug.
-func (o traceOutput) saveBugs(ctx context.Context, l *load.Loader, r *report.Report) (err error) {
-	if !o.isDir() || !check.ListsBugs(r) {
+func (o TraceOutput) SaveBugs(ctx context.Context, l *load.Loader, r *report.Report) (err error) {
+	if !o.IsDir() || !check.ListsBugs(r) {
 		return nil
 	}
 	for i := range r.Causes {

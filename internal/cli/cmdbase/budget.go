@@ -1,4 +1,4 @@
-package cli
+package cmdbase
 
 // This file starts the budget of a command, and reports its end.
 
@@ -19,9 +19,9 @@ import (
 	"mc/internal/report/judge"
 )
 
-// startBudget returns a context that ends at the limits, or on SIGINT or SIGTERM.
+// StartBudget returns a context that ends at the limits, or on SIGINT or SIGTERM.
 // A second signal ends the process at once.
-func startBudget(l budget.Limits) (context.Context, context.CancelFunc) {
+func StartBudget(l budget.Limits) (context.Context, context.CancelFunc) {
 	signaled, stopSignals := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	context.AfterFunc(signaled, stopSignals)
 	ctx, stop := budget.Start(signaled, withDefaultMemory(l))
@@ -31,8 +31,8 @@ func startBudget(l budget.Limits) (context.Context, context.CancelFunc) {
 	}
 }
 
-// startTestBudget is like startBudget, but lets a signal end the whole test binary.
-func startTestBudget(l budget.Limits) (context.Context, context.CancelFunc) {
+// StartTestBudget is like StartBudget, but lets a signal end the whole test binary.
+func StartTestBudget(l budget.Limits) (context.Context, context.CancelFunc) {
 	return budget.Start(context.Background(), withDefaultMemory(l))
 }
 
@@ -41,28 +41,28 @@ func withDefaultMemory(l budget.Limits) budget.Limits {
 	return l
 }
 
-// interruptible is startBudget for a command that has no memory limit of its own.
-func interruptible() (context.Context, context.CancelFunc) {
-	return startBudget(budget.Limits{Metered: true})
+// Interruptible is StartBudget for a command that has no memory limit of its own.
+func Interruptible() (context.Context, context.CancelFunc) {
+	return StartBudget(budget.Limits{Metered: true})
 }
 
-// limitFlags are limits that apply to a command as a whole.
-type limitFlags struct {
+// LimitFlags are limits that apply to a command as a whole.
+type LimitFlags struct {
 	Timeout flagtype.Span `placeholder:"D" help:"Time limit, such as 60s."`
 	Memory  report.Size   `placeholder:"SIZE" help:"Memory limit, such as 4GiB. Default: up to 75% of the available memory."`
 }
 
-// search returns the limits for a load.Request.
-func (f limitFlags) search() explorer.Options {
+// Search returns the limits for a load.Request.
+func (f LimitFlags) Search() explorer.Options {
 	return explorer.Options{Timeout: time.Duration(f.Timeout), Memory: uint64(f.Memory)}
 }
 
-// withinLimits calls work under a budget. If work fails after the budget has ended, the error names the limit.
-func (f limitFlags) withinLimits(work func(context.Context) error) error {
+// WithinLimits calls work under a budget. If work fails after the budget has ended, the error names the limit.
+func (f LimitFlags) WithinLimits(work func(context.Context) error) error {
 	if f.Timeout < 0 {
-		return usage("--timeout must not be negative")
+		return exit.Usage("--timeout must not be negative")
 	}
-	ctx, stop := startBudget(budget.Limits{Time: time.Duration(f.Timeout), Memory: uint64(f.Memory)})
+	ctx, stop := StartBudget(budget.Limits{Time: time.Duration(f.Timeout), Memory: uint64(f.Memory)})
 	defer stop()
 	err := work(ctx)
 	switch stopped := budget.Err(ctx); {

@@ -1,4 +1,4 @@
-package cli
+package cmdbase
 
 import (
 	"cmp"
@@ -19,43 +19,44 @@ import (
 
 // This file has the groups of flags that several commands share, and converts them to a request for the loader.
 
-// moduleFlags select the files of a TLA+ specification.
-type moduleFlags struct {
+// ModuleFlags select the files of a TLA+ specification.
+type ModuleFlags struct {
 	Config  string   `placeholder:"FILE" help:"TLC configuration file for a TLA+ module. Default: the .cfg file with the same name as the module."`
 	Library []string `sep:"none" placeholder:"DIR" help:"Also search this directory for the modules that a TLA+ module imports. Repeatable."`
 }
 
-func (f moduleFlags) overrides() load.Overrides {
+// Overrides converts the flags for the loader.
+func (f ModuleFlags) Overrides() load.Overrides {
 	return load.Overrides{Config: f.Config, Library: f.Library}
 }
 
-// versionFlags select a mode or a release.
-type versionFlags struct {
-	Mode    singleMode `aliases:"as" placeholder:"MODE" help:"Model this mode. Without a spec, mc uses the mode's guarantees. ${modes}." generic:"-"`
+// VersionFlags select a mode or a release.
+type VersionFlags struct {
+	Mode    SingleMode `aliases:"as" placeholder:"MODE" help:"Model this mode. Without a spec, mc uses the mode's guarantees. ${modes}." generic:"-"`
 	Release string     `placeholder:"RELEASE" help:"Model the behavior of this release, such as 3.9 (see mc list releases)." generic:"Model the behavior of this release (see mc list versions)."`
 }
 
-// modelFlags change the model of a spec.
-type modelFlags struct {
-	moduleFlags
+// ModelFlags change the model of a spec.
+type ModelFlags struct {
+	ModuleFlags
 	Set     []string `sep:"none" placeholder:"NAME=VALUE" help:"Set a Kafka setting, such as min.insync.replicas=2, or a parameter of the model (see mc list constants). For a TLA+ module, write VALUE as you would in a TLC .cfg file. Repeatable." generic:"Set a model constant (see mc list constants). For a TLA+ module, write VALUE as you would in a TLC .cfg file. Repeatable."`
 	Without []string `sep:"none" placeholder:"ACTION" help:"Disable an action of the model. For example, \"Fetch\" disables all fetches, and \"Fetch b2\" disables only the fetches that broker b2 sends. Repeatable." generic:"Disable an action of the model. Add arguments to disable it only for those arguments. Repeatable."`
-	versionFlags
-	parameterFlags
+	VersionFlags
+	ParameterFlags
 }
 
-// predicateFlags add properties that the model does not define.
-type predicateFlags struct {
+// PredicateFlags add properties that the model does not define.
+type PredicateFlags struct {
 	Never []string `sep:"none" placeholder:"PREDICATE" help:"Fail if PREDICATE is ever true. This flag, --goal, --eventually-always and --check together list the properties to check, in place of those of the spec. To give the check a name in the output, write 'NAME: PREDICATE'. For the syntax, run mc help predicates. For a TLA+ module, PREDICATE is a TLA+ expression. Repeatable."`
 	Goal  []string `sep:"none" placeholder:"PREDICATE" help:"Find a shortest trace that makes PREDICATE true. Like --never, this flag replaces the properties of the spec. Repeatable."`
 
 	EventuallyAlways []string `sep:"none" placeholder:"PREDICATE" help:"Fail unless PREDICATE becomes true and stays true once the faults stop. For a TLA+ module, this is <>[]PREDICATE under the module's fairness. Like --never, this flag replaces the properties of the spec. Repeatable."`
 }
 
-// overrideFlags are all flags that change a spec.
-type overrideFlags struct {
-	modelFlags
-	predicateFlags
+// OverrideFlags are all flags that change a spec.
+type OverrideFlags struct {
+	ModelFlags
+	PredicateFlags
 	Check      []string `name:"check" aliases:"invariant" placeholder:"PROPERTY" help:"Comma-separated properties to check, or \"none\"."`
 	Deadlock   bool     `help:"Also check for deadlock: a state in which no action is possible. A state also counts as a deadlock if only a bound, such as the maximum number of records, blocks its actions."`
 	NoDeadlock bool     `help:"Do not check for deadlock, whatever the spec or TLC configuration says. This flag is the equivalent of TLC's -deadlock."`
@@ -64,13 +65,13 @@ type overrideFlags struct {
 	Symmetry   string   `placeholder:"on|off" help:"Speed up the search by skipping states that differ only in node names (symmetry reduction)."`
 }
 
-// request returns the request for a model or for specs. An empty spec stands for an omitted argument.
-func (f overrideFlags) request(model string, specs ...string) load.Request {
+// Request returns the request for a model or for specs. An empty spec stands for an omitted argument.
+func (f OverrideFlags) Request(model string, specs ...string) load.Request {
 	if len(specs) == 1 && specs[0] == "" {
 		specs = nil
 	}
 	var question *modes.Question
-	if values := f.values(); f.Mode != "" || len(values) > 0 {
+	if values := f.Values(); f.Mode != "" || len(values) > 0 {
 		question = &modes.Question{Mode: string(f.Mode), Release: f.Release, Values: values}
 	}
 	return load.Request{Names: specs, Model: model, Question: question, Overrides: load.Overrides{
@@ -79,63 +80,65 @@ func (f overrideFlags) request(model string, specs ...string) load.Request {
 		Deadlock: f.Deadlock, NoDeadlock: f.NoDeadlock, Fairness: f.Fairness, Symmetry: f.Symmetry}}
 }
 
-// validateRequest refuses flags that contradict each other. The purpose, such as "check", appears in errors.
-func validateRequest(purpose string, req load.Request) error {
+// ValidateRequest refuses flags that contradict each other. The purpose, such as "check", appears in errors.
+func ValidateRequest(purpose string, req load.Request) error {
 	checksNone := slices.Contains(req.Check, "none")
 	switch {
 	case req.Model != "" && len(req.Names) > 0:
-		return usage("cannot use both --model and the spec %s; remove one of them", req.Names[0])
-	case selectsNothing(req):
-		return usage("nothing to %s; name a spec (mc list specs) or a model (--model, mc list models)", purpose)
+		return exit.Usage("cannot use both --model and the spec %s; remove one of them", req.Names[0])
+	case SelectsNothing(req):
+		return exit.Usage("nothing to %s; name a spec (mc list specs) or a model (--model, mc list models)", purpose)
 	case req.Symmetry != "" && req.Symmetry != "on" && req.Symmetry != "off":
-		return usage("--symmetry must be on or off, got %q", req.Symmetry)
+		return exit.Usage("--symmetry must be on or off, got %q", req.Symmetry)
 	case req.Deadlock && req.NoDeadlock:
-		return usage("cannot use both --deadlock and --no-deadlock; remove one of them")
+		return exit.Usage("cannot use both --deadlock and --no-deadlock; remove one of them")
 	case slices.ContainsFunc(req.Without, func(action string) bool { return strings.TrimSpace(action) == "" }):
-		return usage("--without needs an action name; see mc list actions")
+		return exit.Usage("--without needs an action name; see mc list actions")
 	case checksNone && len(req.Check) > 1:
 		other := max(0, slices.IndexFunc(req.Check, func(name string) bool { return name != "none" }))
-		return usage("cannot use both --check none and --check %s; remove one of them", req.Check[other])
+		return exit.Usage("cannot use both --check none and --check %s; remove one of them", req.Check[other])
 	case checksNone && len(req.Expect) > 0 && !req.HasPredicates() && !req.Deadlock:
-		return usage("--check none checks no properties, so --expect %s cannot be met; remove one of them", req.Expect[0])
+		return exit.Usage("--check none checks no properties, so --expect %s cannot be met; remove one of them", req.Expect[0])
 	}
 	return exit.Options(req.Search)
 }
 
-func selectsNothing(req load.Request) bool {
+// SelectsNothing reports whether a request names no spec, model, mode or release.
+func SelectsNothing(req load.Request) bool {
 	return req.Model == "" && len(req.Names) == 0 && req.Release == "" && req.Question == nil
 }
 
-// compileFlag turns off the compiler of TLA+ specifications.
-type compileFlag struct {
+// CompileFlag turns off the compiler of TLA+ specifications.
+type CompileFlag struct {
 	NoCompile bool `help:"Do not compile a TLA+ module to flat states. The results are the same, but most searches are slower."`
 }
 
-// effectFlags control the operators of TLA+ specifications that have effects.
-type effectFlags struct {
+// EffectFlags control the operators of TLA+ specifications that have effects.
+type EffectFlags struct {
 	AllowExec bool `help:"Let a TLA+ module run commands, and write executable files, launchers, .git and the dotfiles of your home directory."`
 }
 
-// runtime returns the settings of a command that lets specifications write files.
-func (f effectFlags) runtime(seed uint64, noDeadlock bool) tla.Runtime {
+// Runtime returns the settings of a command that lets specifications write files.
+func (f EffectFlags) Runtime(seed uint64, noDeadlock bool) tla.Runtime {
 	return tla.Runtime{Seed: seed, AllowWrite: true, AllowExec: f.AllowExec, NoDeadlock: noDeadlock}
 }
 
-// execFlag is the permission of a command that lets no specification write files.
-type execFlag struct {
+// ExecFlag is the permission of a command that lets no specification write files.
+type ExecFlag struct {
 	AllowExec bool `help:"Let a TLA+ module run commands."`
 }
 
-func (f execFlag) runtime() tla.Runtime { return tla.Runtime{AllowExec: f.AllowExec} }
+// Runtime returns what a TLA+ module may do.
+func (f ExecFlag) Runtime() tla.Runtime { return tla.Runtime{AllowExec: f.AllowExec} }
 
-// variablesFlag turns off the diagram of a TLA+ trace.
-type variablesFlag struct {
+// VariablesFlag turns off the diagram of a TLA+ trace.
+type VariablesFlag struct {
 	Variables bool `help:"List the variables of a TLA+ trace, even if its module defines a TraceDiagram."`
 }
 
-// prepareTrace prepares a TLA+ trace for display, and ignores other traces.
+// PrepareTrace prepares a TLA+ trace for display, and ignores other traces.
 // stored says that the trace comes from a file or from the cache.
-func (v variablesFlag) prepareTrace(ctx context.Context, l *load.Loader, f *traces.File, stored bool) {
+func (v VariablesFlag) PrepareTrace(ctx context.Context, l *load.Loader, f *traces.File, stored bool) {
 	if f == nil || f.Source == nil {
 		return
 	}
@@ -147,28 +150,29 @@ func (v variablesFlag) prepareTrace(ctx context.Context, l *load.Loader, f *trac
 	}
 }
 
-// cacheFlags control the cache of results.
-type cacheFlags struct {
+// CacheFlags control the cache of results.
+type CacheFlags struct {
 	Cache   string `placeholder:"DIR" help:"Directory for cached results; \"off\" disables caching. Default: the environment variable MC_CACHE, or the user's cache directory."`
 	NoCache bool   `help:"Do not read or write cached results."`
 }
 
 const (
-	cacheDir = "MC_CACHE" // the environment variable with the default of --cache
-	off      = "off"      // the value that disables the cache
+	CacheDir = "MC_CACHE" // the environment variable with the default of --cache
+	Off      = "off"      // the value that disables the cache
 )
 
-func (f cacheFlags) validateCache() error {
+// ValidateCache refuses flags that contradict each other.
+func (f CacheFlags) ValidateCache() error {
 	if f.NoCache && f.Cache != "" {
-		return usage("--no-cache contradicts --cache %s; give one of them", f.Cache)
+		return exit.Usage("--no-cache contradicts --cache %s; give one of them", f.Cache)
 	}
 	return nil
 }
 
-// openCache returns nil if caching is off. An unusable directory is an error only if --cache names it.
-func (f cacheFlags) openCache(env *environment) (c *cache.Cache, err error) {
-	dir := cmp.Or(f.Cache, os.Getenv(cacheDir))
-	if err := f.validateCache(); err != nil || f.NoCache || dir == off {
+// OpenCache returns nil if caching is off. An unusable directory is an error only if --cache names it.
+func (f CacheFlags) OpenCache(env *Environment) (c *cache.Cache, err error) {
+	dir := cmp.Or(f.Cache, os.Getenv(CacheDir))
+	if err := f.ValidateCache(); err != nil || f.NoCache || dir == Off {
 		return nil, err
 	}
 	if dir == "" {
@@ -178,7 +182,7 @@ func (f cacheFlags) openCache(env *environment) (c *cache.Cache, err error) {
 		c, err = cache.Open(dir)
 	}
 	if err != nil && f.Cache == "" {
-		env.notify(fmt.Sprintf("cannot cache results: %v; use --cache DIR or --no-cache", err))
+		env.Notify(fmt.Sprintf("cannot cache results: %v; use --cache DIR or --no-cache", err))
 		return nil, nil
 	}
 	return c, exit.IO(err)

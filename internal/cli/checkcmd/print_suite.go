@@ -1,4 +1,4 @@
-package cli
+package checkcmd
 
 import (
 	"cmp"
@@ -117,7 +117,7 @@ func isRelease(t load.Target) bool { return t.Scenario != nil && t.Scenario.Rele
 func (p *checkPrinter) proofResult(result batch.Result) error {
 	r := result.Proof
 	p.clearForStream()
-	unsaved := p.proofTraces.save(r)
+	unsaved := p.proofTraces.Save(r)
 	entry := p.ci.Set(result.Target.Spec, nil, unsaved)
 	entry.Proof, entry.Omissions, entry.Skipped = r.Findings(), r.Omissions, result.Skipped
 	if !p.JSON && !p.Verbose && p.isSuite() {
@@ -127,14 +127,14 @@ func (p *checkPrinter) proofResult(result batch.Result) error {
 		}
 		p.scope.checks++
 		p.addRow(row)
-		return errors.Join(unsaved, p.proofTraces.finish(r.Code == judge.OK))
+		return errors.Join(unsaved, p.proofTraces.Finish(r.Code == judge.OK))
 	}
 	return errors.Join(unsaved, exit.IO(p.progress.Apart(func() error {
 		if p.JSON {
-			return r.JSON(p.env.out)
+			return r.JSON(p.env.Out)
 		}
-		return r.Text(p.env.out, prove.Style{Style: p.style(), Exit: p.batch.Size() == 1})
-	})), p.proofTraces.finish(r.Code == judge.OK))
+		return r.Text(p.env.Out, prove.Style{Style: p.style(), Exit: p.batch.Size() == 1})
+	})), p.proofTraces.Finish(r.Code == judge.OK))
 }
 
 func (p *checkPrinter) isSuite() bool { return len(p.batch.Targets) != 1 || p.batch.Size() != 1 }
@@ -149,7 +149,7 @@ func (p *checkPrinter) addRow(row page.Row) {
 		show = p.progress.Say
 	}
 	text := term.Visible(fmt.Sprintf("%d of %d: %s  %s", len(p.rows), p.batch.Size(), row.Verdict, row.Text))
-	show(term.Clip(text, cmp.Or(p.env.columns, len(text))))
+	show(term.Clip(text, cmp.Or(p.env.Columns, len(text))))
 }
 
 // warningsInSuite returns the warnings on the page of a search, except those that a suite gives in another form.

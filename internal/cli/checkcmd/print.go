@@ -1,4 +1,4 @@
-package cli
+package checkcmd
 
 import (
 	"cmp"
@@ -18,6 +18,7 @@ import (
 	"mc/internal/check/specfile"
 	"mc/internal/check/suite"
 	"mc/internal/cli/cireport"
+	"mc/internal/cli/cmdbase"
 	"mc/internal/cli/exit"
 	"mc/internal/cli/outfile"
 	"mc/internal/cli/progress"
@@ -32,8 +33,8 @@ import (
 
 // checkPrinter prints the results of mc check, and writes its traces and CI reports.
 type checkPrinter struct {
-	*checkCommand
-	env    *environment
+	*Command
+	env    *cmdbase.Environment
 	loader *load.Loader
 	batch  *batch.Batch
 
@@ -49,7 +50,7 @@ type checkPrinter struct {
 
 	isUnfinished bool // the run directory has a check to resume
 
-	proofTraces proofTraces
+	proofTraces cmdbase.ProofTraces
 	failure     suiteFailure
 	scope       suiteScope
 	rows        []page.Row // of a suite
@@ -58,8 +59,8 @@ type checkPrinter struct {
 }
 
 // newCheckPrinter returns the printer of a batch, and connects the batch's targets to it.
-func newCheckPrinter(env *environment, c *checkCommand, loader *load.Loader, b *batch.Batch) *checkPrinter {
-	p := &checkPrinter{checkCommand: c, env: env, loader: loader, batch: b, progress: &progress.Line{Out: env.status, Terminal: env.errTTY}}
+func newCheckPrinter(env *cmdbase.Environment, c *Command, loader *load.Loader, b *batch.Batch) *checkPrinter {
+	p := &checkPrinter{Command: c, env: env, loader: loader, batch: b, progress: &progress.Line{Out: env.Status, Terminal: env.ErrIsTerminal}}
 	p.readsCopy = map[*specfile.Spec]bool{}
 	for i := range b.Targets {
 		q := &b.Targets[i]
@@ -69,22 +70,22 @@ func newCheckPrinter(env *environment, c *checkCommand, loader *load.Loader, b *
 	}
 	p.ci = cireport.NewResults(b.Targets)
 	p.firstWithError = map[string]string{}
-	p.proofTraces = proofTraces{traceOutput: traceOutput(c.Output), env: env, loader: loader, full: c.Full}
+	p.proofTraces = cmdbase.ProofTraces{TraceOutput: cmdbase.TraceOutput(c.Output), Env: env, Loader: loader, Full: c.Full}
 	return p
 }
 
 func (p *checkPrinter) suggestions(t load.Target) suggest.Check {
-	if p.env.test.HasInvariants() {
+	if p.env.Test.HasInvariants() {
 		t.Overrides.Check = nil // No flag accepts these names.
 	}
-	return suggest.Check{Loader: p.loader, Target: t, TraceDir: traceOutput(p.Output).isDir(), InSuite: len(p.batch.Targets) > 1}
+	return suggest.Check{Loader: p.loader, Target: t, TraceDir: cmdbase.TraceOutput(p.Output).IsDir(), InSuite: len(p.batch.Targets) > 1}
 }
 
 // connect sets the functions through which the searches of a target report their progress.
 func (p *checkPrinter) connect(t *load.Target) {
 	name := term.Visible(t.Spec.Name)
 	if t.Proof != nil {
-		t.Proof.Flags = proofFlags("max_int", "max_length")
+		t.Proof.Flags = cmdbase.ProofFlags("max_int", "max_length")
 	}
 	switch {
 	case p.Quiet:
@@ -104,7 +105,7 @@ func (p *checkPrinter) notice(n check.Notice) {
 	case n.Kind == check.Hint:
 		p.notify("hint: " + n.Text)
 	case p.Widen || p.Verbose:
-		(&progress.Line{Out: p.env.err, Terminal: p.env.errTTY}).Step(program.Name() + ": " + n.Text)
+		(&progress.Line{Out: p.env.Err, Terminal: p.env.ErrIsTerminal}).Step(program.Name() + ": " + n.Text)
 	default:
 		p.progress.Say(program.Name() + ": " + n.Text)
 	}
@@ -112,7 +113,7 @@ func (p *checkPrinter) notice(n check.Notice) {
 
 // notify prints a notice without garbling the progress line.
 func (p *checkPrinter) notify(message string) {
-	_ = p.progress.Apart(func() error { p.env.notify(message); return nil })
+	_ = p.progress.Apart(func() error { p.env.Notify(message); return nil })
 }
 
 // result prints one result. An error ends the check.
@@ -120,7 +121,7 @@ func (p *checkPrinter) result(ctx context.Context, result batch.Result) error {
 	switch {
 	case result.Skipped && result.Target == nil: // The summary counts these traces.
 		p.ci.Add(result.Name, nil, result.Err).Skipped = true
-		p.env.printErrorJSON(result.Name, result.Code, result.Err, nil)
+		p.env.PrintErrorJSON(result.Name, result.Code, result.Err, nil)
 		return nil
 	case result.Skipped && result.Proof == nil:
 		return p.skippedSearch(result)
@@ -133,7 +134,7 @@ func (p *checkPrinter) result(ctx context.Context, result batch.Result) error {
 		p.failure.add(result)
 		return p.specReport(ctx, result)
 	}
-	log := p.env.warnings.Part()
+	log := p.env.Warnings.Part()
 	log.Add(result.TraceWarnings...)
 	if len(p.Report) > 0 {
 		p.ci.Add(result.Name, result.Report, result.Err).Log = log
@@ -145,11 +146,11 @@ func (p *checkPrinter) result(ctx context.Context, result batch.Result) error {
 			status = page.NotChecked
 		}
 		p.rows = append(p.rows, p.reasonRow(status, result.Name, cmp.Or(result.Cause, result.Err).Error()))
-		p.env.printErrorJSON(result.Name, result.Code, result.Err, log)
+		p.env.PrintErrorJSON(result.Name, result.Code, result.Err, log)
 		return nil
 	}
 	result.Report.Advice, result.Report.Log = suggest.Advice, log
-	p.prepareTrace(ctx, p.loader.Logging(log), result.Report.Wrong(), true)
+	p.PrepareTrace(ctx, p.loader.Logging(log), result.Report.Wrong(), true)
 	replay.AddRemainingCommand(p.loader, result.Report.Wrong(), "")
 	p.failure.add(result)
 	return p.print(result.Report, nil)
@@ -160,7 +161,7 @@ func (p *checkPrinter) skippedSearch(result batch.Result) error {
 	entry.Skipped = true
 	entry.Proof = []document.Obligation{{Verdict: model.Inconclusive, Text: string(page.NotChecked) + ": " + result.Err.Error()}}
 	if p.JSON {
-		p.env.printErrorJSON(result.Name, result.Code, result.Err, result.Target.Warnings)
+		p.env.PrintErrorJSON(result.Name, result.Code, result.Err, result.Target.Warnings)
 		return nil
 	}
 	p.addRow(p.reasonRow(page.NotChecked, result.Name, result.Err.Error()))
@@ -179,7 +180,7 @@ func (p *checkPrinter) specError(result batch.Result) error {
 		return result.Err
 	}
 	p.clearForStream()
-	err := errors.Join(exit.Search(result.Name, result.Err), traceOutput(p.Output).saveError(p.env, result.Target, result.Err))
+	err := errors.Join(exit.Search(result.Name, result.Err), cmdbase.TraceOutput(p.Output).SaveError(p.env, result.Target, result.Err))
 	p.ci.Set(result.Target.Spec, nil, err)
 	if result.Fatal {
 		return err
@@ -195,7 +196,7 @@ func (p *checkPrinter) specError(result batch.Result) error {
 	}
 	p.notify(result.Name + ": " + text)
 	p.rows = append(p.rows, p.reasonRow(page.Fails, result.Name, result.Err.Error()))
-	p.env.printErrorJSON(result.Name, result.Code, err, result.Target.Warnings)
+	p.env.PrintErrorJSON(result.Name, result.Code, err, result.Target.Warnings)
 	return nil
 }
 
@@ -203,10 +204,10 @@ func (p *checkPrinter) specError(result batch.Result) error {
 func (p *checkPrinter) specReport(ctx context.Context, result batch.Result) error {
 	r, target := result.Report, result.Target
 	for _, property := range r.Outcome.Properties {
-		p.prepareTrace(ctx, p.loader.Logging(r.Log), property.Trace, r.Cached || r.IsRestored)
+		p.PrepareTrace(ctx, p.loader.Logging(r.Log), property.Trace, r.Cached || r.IsRestored)
 	}
 	p.suggestions(*target).Advise(r)
-	r.GoOn = cmp.Or(p.resumeHint, r.GoOn)
+	r.GoOn = cmp.Or(p.ResumeHint, r.GoOn)
 	if target.Scenario != nil && len(p.batch.Targets) == 1 {
 		r.Again = p.suggestions(*target).Repeat(r) // No command accepts the name of a mode's spec.
 	}
@@ -217,12 +218,12 @@ func (p *checkPrinter) specReport(ctx context.Context, result batch.Result) erro
 		replay.AddRemainingCommand(p.loader, f, suggest.RemainingOf(r.Advice.Compare(r, f)))
 	}
 	for _, property := range r.Outcome.Properties {
-		traceOutput(p.Output).addFlags(target, property.Trace, property.Wider)
+		cmdbase.TraceOutput(p.Output).AddFlags(target, property.Trace, property.Wider)
 	}
 	p.clearForStream()
-	unsaved := traceOutput(p.Output).saveReport(ctx, p.env, p.loader, r, result.Code == judge.OK)
+	unsaved := cmdbase.TraceOutput(p.Output).SaveReport(ctx, p.env, p.loader, r, result.Code == judge.OK)
 	if unsaved == nil {
-		unsaved = traceOutput(p.Output).saveBugs(ctx, p.loader, r)
+		unsaved = cmdbase.TraceOutput(p.Output).SaveBugs(ctx, p.loader, r)
 	}
 	if p.batch.Size() == 1 && len(p.Report) == 0 && unsaved == nil && ctx.Err() == nil {
 		r.Exit = new(int(result.Code)) // Nothing else can change the exit code.
@@ -274,16 +275,16 @@ func (p *checkPrinter) print(r *report.Report, target *load.Target) error {
 	return exit.IO(p.progress.Apart(func() error {
 		switch {
 		case p.JSON:
-			return r.JSON(p.env.out)
+			return r.JSON(p.env.Out)
 		case target == nil:
-			return r.Text(p.env.prose, p.style())
+			return r.Text(p.env.Prose, p.style())
 		}
-		return p.env.print(p.page(r, *target))
+		return p.env.PrintPage(p.page(r, *target))
 	}))
 }
 
 func (p *checkPrinter) style() report.Style {
-	style := p.env.style(p.Verbose)
+	style := p.env.Style(p.Verbose)
 	style.Whole = p.Full
 	return style
 }
@@ -295,7 +296,7 @@ func (p *checkPrinter) page(r *report.Report, target load.Target) *page.Page {
 		r.Again = commands.Repeat(r)
 	}
 	shown := *r
-	if r.Grouped() && !p.asked.IsRestored && r.Widened != nil {
+	if r.Grouped() && !p.Asked.IsRestored && r.Widened != nil {
 		shown.Again = r.Causes[0].Command
 	}
 	if r.Grouped() && !p.Widen && !p.Verbose {
@@ -304,10 +305,10 @@ func (p *checkPrinter) page(r *report.Report, target load.Target) *page.Page {
 	result := check.Page(target, &shown, p.style())
 	out := r.Outcome
 	passesCompleteSearch := target.Scenario != nil && out.Exhaustive && r.Trace() == nil
-	if p.env.test != nil && passesCompleteSearch { // A Go test has no -v.
+	if p.env.Test != nil && passesCompleteSearch { // A Go test has no -v.
 		result.Details += fmt.Sprintf("mc searched all %d states within these bounds.\n", out.States.Distinct)
 	}
-	if p.env.test.HasInvariants() {
+	if p.env.Test.HasInvariants() {
 		result.Next = ""
 		return result
 	}
@@ -331,16 +332,16 @@ func (p *checkPrinter) page(r *report.Report, target load.Target) *page.Page {
 func (p *checkPrinter) finish(s batch.Summary, err error) error {
 	p.progress.Clear()
 	if err == nil && s.Interrupted != nil && s.Interrupted.Release == nil { // The survey of a release cannot be resumed.
-		p.env.notify("interrupted, " + suggest.AfterInterrupt(s.Interrupted, len(p.batch.Targets) > 1, s.NotRun))
+		p.env.Notify("interrupted, " + suggest.AfterInterrupt(s.Interrupted, len(p.batch.Targets) > 1, s.NotRun))
 	} else if err == nil && s.Code == judge.Interrupted {
-		p.env.notify("interrupted")
+		p.env.Notify("interrupted")
 	}
 	if (err == nil || p.rows != nil) && !p.JSON && p.isSuite() {
-		err = cmp.Or(err, exit.IO(p.env.print(p.suitePage(s, err))))
+		err = cmp.Or(err, exit.IO(p.env.PrintPage(p.suitePage(s, err))))
 	}
 	if err == nil && !p.JSON {
-		for _, name := range p.asked.Names {
-			fmt.Fprint(p.env.prose, p.env.pointerToLoss(name))
+		for _, name := range p.Asked.Names {
+			fmt.Fprint(p.env.Prose, p.env.PointerToLoss(name))
 		}
 	}
 	if p.isSuite() {
@@ -349,8 +350,8 @@ func (p *checkPrinter) finish(s batch.Summary, err error) error {
 	if shown := cmp.Or(p.failure.search, p.failure.proof); shown != nil {
 		p.ci.Shown = shown.Name
 	}
-	if unwritten := p.env.writeReports(p.Report, p.ci); unwritten != nil {
-		return withReportError(err, mentionSavedResult(p.saved, unwritten))
+	if unwritten := p.env.WriteReports(p.Report, p.ci); unwritten != nil {
+		return cmdbase.WithReportError(err, mentionSavedResult(p.saved, unwritten))
 	}
 	return err
 }

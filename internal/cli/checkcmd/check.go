@@ -1,4 +1,5 @@
-package cli
+// Package checkcmd implements mc check. Package kafkatest runs it without the other commands.
+package checkcmd
 
 import (
 	"context"
@@ -15,6 +16,7 @@ import (
 	"mc/internal/check/batch"
 	"mc/internal/check/load"
 	"mc/internal/check/regression"
+	"mc/internal/cli/cmdbase"
 	"mc/internal/cli/exit"
 	"mc/internal/cli/flagtype"
 	"mc/internal/cli/outfile"
@@ -23,12 +25,12 @@ import (
 	"mc/internal/report"
 )
 
-// checkCommand holds the flags of mc check.
-type checkCommand struct {
+// Command holds the flags of mc check.
+type Command struct {
 	Specs []string `arg:"" optional:"" name:"spec" help:"A spec file, a TLA+ module (Spec.tla), a directory of spec files and TLC configurations, or the name of a built-in spec (see mc list specs). To write a spec, see mc help spec-format."`
 	Model string   `placeholder:"NAME" help:"Check a built-in model with its default settings instead of a spec file (see mc list models)."`
 
-	overrideFlags
+	cmdbase.OverrideFlags
 	AnyTiming bool `help:"For a script, search every run that has its writes and faults in their order, instead of running its one timing."`
 
 	Workers   int           `placeholder:"N" help:"Number of worker threads. Results are the same for any number. Default: one per CPU."`
@@ -46,18 +48,19 @@ type checkCommand struct {
 	Resume    bool          `help:"Resume the run in --dir. mc skips the searches that have finished."`
 	Interval  flagtype.Span `name:"checkpoint" placeholder:"D" help:"Time between checkpoints, such as 5m. Default: 1m."`
 
-	compileFlag
-	effectFlags
+	cmdbase.CompileFlag
+	cmdbase.EffectFlags
 	Seed uint64 `placeholder:"N" help:"Seed for the random operators of a TLA+ module, such as RandomElement. Default: 0."`
 
 	checkFlags
 
-	// The commands that show a saved run set these fields, and no flags but checkFlags.
-	asked      load.Request
-	resumeHint string // if set, replaces the advice on how to continue the search
+	// The commands that show a saved run set these fields, and no flags but Flags.
+	// A ResumeHint replaces the advice on how to continue the search.
+	Asked      load.Request `kong:"-"`
+	ResumeHint string       `kong:"-"`
 }
 
-// checkFlags are the flags of mc check that the loader does not need.
+// Flags are the flags of mc check that the loader does not need.
 type checkFlags struct {
 	Widen  bool `help:"Look for violations that need more faults than the spec allows. mc first tries the scenarios of known bugs, then repeats the search with more faults each time. mc stops when it has found a violation of every property, or at --timeout or --max-states. With this flag, --max-states defaults to 30,000,000."`
 	Strict bool `help:"Also reject a CONSTRAINT, skipped controls, known violations beyond the bounds, and default properties that are vacuous or waived. Evaluate every TLA+ fairness condition in every state."`
@@ -66,16 +69,16 @@ type checkFlags struct {
 	Shard        flagtype.Shard `placeholder:"I/N" help:"Split the specs into N groups and check group I (1 to N), for parallel CI jobs."`
 	ChangedSince string         `placeholder:"REV" help:"Check only the specs changed since this Git revision. A change to Go code other than tests selects all specs."`
 
-	cacheFlags
+	cmdbase.CacheFlags
 
 	Report []string `sep:"none" placeholder:"FORMAT[=FILE]" help:"Also write a CI report, such as junit=FILE. Repeatable. ${reports}."`
 	Quiet  bool     `short:"q" help:"Do not print progress on standard error."`
-	resultFlags
+	ResultFlags
 }
 
-// resultFlags select the form of a result.
-type resultFlags struct {
-	variablesFlag
+// ResultFlags select the form of a result.
+type ResultFlags struct {
+	cmdbase.VariablesFlag
 	JSON    bool   `name:"json" help:"Print one JSON object per spec (schema mc.result/2)."`
 	Output  string `short:"o" placeholder:"FILE" help:"Write the first counterexample to FILE; the extension (.json, .html, ...) selects the format. If FILE is a directory or ends in a slash, mc writes a trace and an HTML report there for each failing spec, or for each bug of a release."`
 	Full    bool   `help:"Print every step of the counterexample in detail."`
@@ -83,43 +86,43 @@ type resultFlags struct {
 }
 
 // Run checks the specs.
-func (c *checkCommand) Run(env *environment) error {
-	c.asked = c.newRequest()
-	c.asked.Args = env.args
-	if err := requireOneRelease(env.args, c.Release); err != nil {
+func (c *Command) Run(env *cmdbase.Environment) error {
+	c.Asked = c.NewRequest()
+	c.Asked.Args = env.Args
+	if err := cmdbase.RequireOneRelease(env.Args, c.Release); err != nil {
 		return err
 	}
 	if c.Resume && c.Dir != "" {
-		c.asked.Continues, _ = env.readRun(c.Dir) // Opening the directory reports the error.
+		c.Asked.Continues, _ = env.ReadRun(c.Dir) // Opening the directory reports the error.
 	}
-	return c.check(env)
+	return c.Execute(env)
 }
 
-// newRequest converts the flags to a request.
-func (c *checkCommand) newRequest() load.Request {
-	req := c.request(c.Model, c.Specs...)
+// NewRequest converts the flags to a request.
+func (c *Command) NewRequest() load.Request {
+	req := c.Request(c.Model, c.Specs...)
 	req.Search = explorer.Options{Workers: c.Workers, Search: c.Search, Store: c.Store,
 		Memory: uint64(c.Memory), MaxDepth: c.MaxDepth, MaxStates: c.MaxStates, Timeout: time.Duration(c.Timeout),
 		Continue: c.Continue, Coverage: c.Coverage, Sums: c.Digests,
 		Dir: c.Dir, Resume: c.Resume, Checkpoint: time.Duration(c.Interval), Keep: true}
 	req.AnyTiming = c.AnyTiming
-	req.Runtime, req.NoCompile, req.Minimize = c.runtime(c.Seed, c.NoDeadlock), c.NoCompile, c.Minimize
+	req.Runtime, req.NoCompile, req.Minimize = c.Runtime(c.Seed, c.NoDeadlock), c.NoCompile, c.Minimize
 	req.Choices = load.Choices{Strict: c.Strict, AllFixes: c.JSON || len(c.Report) > 0 || c.Dir != ""} // A saved verdict serves every view.
 	req.ChooseWidening(c.Widen)
 	return req
 }
 
-// check loads the specs, checks them and prints the results.
-func (c *checkCommand) check(env *environment) error {
-	if err := c.validate(env); err != nil {
+// Execute loads the specs, checks them and prints the results.
+func (c *Command) Execute(env *cmdbase.Environment) error {
+	if err := c.Validate(env); err != nil {
 		return err
 	}
-	start := startBudget
-	if env.test != nil {
-		c.adaptToTest(env.test)
-		start = startTestBudget
+	start := cmdbase.StartBudget
+	if env.Test != nil {
+		c.adaptToTest(env.Test)
+		start = cmdbase.StartTestBudget
 	}
-	ctx, stop := start(budget.Limits{Memory: c.asked.Search.Memory, Metered: true})
+	ctx, stop := start(budget.Limits{Memory: c.Asked.Search.Memory, Metered: true})
 	defer stop()
 
 	loader, b, subset, err := c.load(ctx, env)
@@ -132,7 +135,7 @@ func (c *checkCommand) check(env *environment) error {
 		return err
 	}
 	defer checker.RunDir.Close()
-	if o := c.asked.Search; o.Dir == "" { // A run directory saves one search at a time.
+	if o := c.Asked.Search; o.Dir == "" { // A run directory saves one search at a time.
 		ctx = ahead.Within(ctx, ahead.Limits{Workers: o.Workers, Tasks: c.Jobs, Memory: budget.Memory(ctx)})
 	}
 	summary, err := b.Run(ctx, loader, checker, func(r batch.Result) error { return printer.result(ctx, r) })
@@ -140,8 +143,8 @@ func (c *checkCommand) check(env *environment) error {
 	if err := printer.finish(summary, err); err != nil {
 		return err
 	}
-	isDelivered := env.stdout.err == nil && ctx.Err() == nil && !printer.isUnfinished
-	if checker.RunDir != nil && isDelivered && !c.asked.IsRestored {
+	isDelivered := env.Stdout.Err == nil && ctx.Err() == nil && !printer.isUnfinished
+	if checker.RunDir != nil && isDelivered && !c.Asked.IsRestored {
 		if err := checker.RunDir.Remove(); err != nil {
 			return exit.IO(err)
 		}
@@ -150,38 +153,38 @@ func (c *checkCommand) check(env *environment) error {
 }
 
 // load returns the specs and the saved traces to check. subset describes the flags that have narrowed the selection.
-func (c *checkCommand) load(ctx context.Context, env *environment) (loader *load.Loader, b batch.Batch, subset string, err error) {
-	req := &c.asked
-	req.WithConfigs, req.WithControls, req.WithProofs, req.Releases, req.Print = true, true, true, true, env.printToStdout()
+func (c *Command) load(ctx context.Context, env *cmdbase.Environment) (loader *load.Loader, b batch.Batch, subset string, err error) {
+	req := &c.Asked
+	req.WithConfigs, req.WithControls, req.WithProofs, req.Releases, req.Print = true, true, true, true, env.PrintToStdout()
 	req.Timeout, req.MaxStates = req.Search.Timeout, req.Search.MaxStates
 	req.WarnsLater = func(t load.Target) bool { return t.SurveyedRelease() != "" }
-	loader = env.loader(*req)
+	loader = env.Loader(*req)
 	loader.Folders = new(regression.Folders)
 	selection, err := loader.Specs(ctx)
 	if err != nil {
-		return nil, b, "", env.reportLoadError(c.Report, err)
+		return nil, b, "", env.ReportLoadError(c.Report, err)
 	}
 	named := len(selection.Targets)
 	if subset, err = c.narrow(ctx, loader, selection); err != nil {
 		return nil, b, "", err
 	}
 	targets := selection.Targets
-	isNewName := c.Output != "" && !outfile.IsStream(c.Output) && filetree.Existing(c.Output) == "" && !isDirectory(c.Output)
+	isNewName := c.Output != "" && !outfile.IsStream(c.Output) && filetree.Existing(c.Output) == "" && !cmdbase.IsDirectory(c.Output)
 	if len(targets) > 1 && isNewName && filepath.Ext(c.Output) == "" {
 		c.Output += "/" // A new name without an extension can only mean a directory here.
 	}
 	if err := c.validateTargets(env, targets); err != nil {
 		return nil, b, "", err
 	}
-	if env.warnIfBuiltin("check", targets); !c.Quiet {
-		env.announceNames(loader, targets)
+	if env.WarnIfBuiltin("check", targets); !c.Quiet {
+		env.AnnounceNames(loader, targets)
 	}
-	if err := c.outputs().prepare(env, targets); err != nil {
+	if err := c.outputs().Prepare(env, targets); err != nil {
 		return nil, b, "", err
 	}
 	regressions, err := loader.RegressionTraces()
 	if err != nil {
-		return nil, b, "", env.reportLoadError(c.Report, err)
+		return nil, b, "", env.ReportLoadError(c.Report, err)
 	}
 	for i := range targets {
 		targets[i].Confirm = len(targets) == 1
@@ -192,34 +195,34 @@ func (c *checkCommand) load(ctx context.Context, env *environment) (loader *load
 }
 
 // newChecker returns the checker of a batch, with its run directory or its cache.
-func (c *checkCommand) newChecker(env *environment, loader *load.Loader, b batch.Batch, printer *checkPrinter) (_ *check.Checker, err error) {
+func (c *Command) newChecker(env *cmdbase.Environment, loader *load.Loader, b batch.Batch, printer *checkPrinter) (_ *check.Checker, err error) {
 	history := matrix.NewHistory(&loader.Suite, func(s matrix.Story) string { return suggest.Cell(env.Specs, s) })
 	checker := &check.Checker{Suite: &loader.Suite, History: history, Notify: printer.notice}
-	if !env.test.HasInvariants() {
+	if !env.Test.HasInvariants() {
 		checker.Commands = func(t load.Target) check.Commands { return printer.suggestions(t) }
 	}
-	o := c.asked.Search
+	o := c.Asked.Search
 	isSaved := o.Dir != "" && len(b.Targets) == 1 && suggest.NoCheckpoints(o) == ""
 	isCached := c.Cache != "" || len(b.Targets)+len(b.Traces) > 1 // A single spec is searched every time, unless the user names a cache.
 	switch {
 	case isSaved:
 		if checker.RunDir, err = loader.OpenRun(b.Targets[0]); err != nil {
-			return nil, env.reportLoadError(c.Report, exit.Search(b.Targets[0].Spec.Name, err))
+			return nil, env.ReportLoadError(c.Report, exit.Search(b.Targets[0].Spec.Name, err))
 		}
-	case isCached && o.Dir == "" && c.asked.Widen != load.Always:
-		loader.Cache, err = c.openCache(env)
+	case isCached && o.Dir == "" && c.Asked.Widen != load.Always:
+		loader.Cache, err = c.OpenCache(env)
 		checker.Cache = loader.Cache
 	}
 	return checker, err
 }
 
 // narrow applies --changed-since and --shard. It describes the subset, or returns "" if no flag narrowed the selection.
-func (c *checkCommand) narrow(ctx context.Context, loader *load.Loader, s *load.Selection) (string, error) {
+func (c *Command) narrow(ctx context.Context, loader *load.Loader, s *load.Selection) (string, error) {
 	var filters []string
 	if c.ChangedSince != "" {
 		changed, filtered, err := loader.ChangedSince(ctx, c.ChangedSince, s.Targets)
 		if err != nil {
-			return "", usage("--changed-since: %w", err)
+			return "", exit.Usage("--changed-since: %w", err)
 		}
 		if s.Targets = changed; filtered {
 			filters = append(filters, "changed since "+c.ChangedSince)
@@ -232,16 +235,22 @@ func (c *checkCommand) narrow(ctx context.Context, loader *load.Loader, s *load.
 	return strings.Join(filters, ", "), nil
 }
 
-func (c *checkCommand) outputs() suiteOutputs {
-	return suiteOutputs{request: c.asked, traces: traceOutput(c.Output), reports: c.Report}
+func (c *Command) outputs() cmdbase.SuiteOutputs {
+	return cmdbase.SuiteOutputs{Request: c.Asked, Traces: cmdbase.TraceOutput(c.Output), Reports: c.Report}
 }
 
-func (c *checkCommand) files() outfile.Plan {
+// Files returns the files that the check reads and writes.
+func (c *Command) Files() outfile.Plan {
 	outputs := c.outputs()
-	if !c.asked.IsRestored {
-		outputs.request = c.newRequest()
+	if !c.Asked.IsRestored {
+		outputs.Request = c.NewRequest()
 	}
-	plan := outputs.plan(nil)
-	plan.Inputs = append(plan.Inputs, outputs.regressionTraces()...)
+	plan := outputs.Plan(nil)
+	plan.Inputs = append(plan.Inputs, outputs.RegressionTraces()...)
 	return plan
+}
+
+// Restored returns the check of a saved or a sharded run.
+func Restored(saved *load.SavedRun, output ResultFlags) *Command {
+	return &Command{Asked: saved.Restore(), checkFlags: checkFlags{Widen: saved.Request.Widen, Quiet: true, ResultFlags: output}}
 }

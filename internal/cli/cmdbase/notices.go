@@ -1,4 +1,4 @@
-package cli
+package cmdbase
 
 import (
 	"fmt"
@@ -12,6 +12,7 @@ import (
 	"mc/internal/base/sourcefs"
 	"mc/internal/check/load"
 	"mc/internal/check/specfile"
+	"mc/internal/check/suite"
 	"mc/internal/check/tlaload"
 	"mc/internal/cli/exit"
 	"mc/internal/cli/starter"
@@ -19,14 +20,14 @@ import (
 	"mc/model/transition"
 )
 
-// announceNames reports what each name on the command line selected, unless that is
+// AnnounceNames reports what each name on the command line selected, unless that is
 // evident or the result ends with a pointer for that name.
-func (env *environment) announceNames(l *load.Loader, targets []load.Target) {
+func (env *Environment) AnnounceNames(l *load.Loader, targets []load.Target) {
 	for _, t := range targets {
 		if t.Scenario != nil {
 			return // The result names the mode or release.
 		}
-		if slices.Contains(l.Names, t.Spec.Name) && env.pointerToLoss(t.Spec.Name) == "" {
+		if slices.Contains(l.Names, t.Spec.Name) && env.PointerToLoss(t.Spec.Name) == "" {
 			env.announceOtherMeanings(t.Spec)
 		}
 	}
@@ -34,16 +35,16 @@ func (env *environment) announceNames(l *load.Loader, targets []load.Target) {
 		if _, err := sourcefs.Stat(name); err == nil {
 			continue
 		}
-		if _, exact := env.Specs.Path(name); !exact && env.pointerToLoss(name) == "" {
+		if _, exact := env.Specs.Path(name); !exact && env.PointerToLoss(name) == "" {
 			env.announceTopic(l, name)
 		}
 	}
 }
 
-// pointerToLoss returns a line that leads from the name of a mode's proposal to
+// PointerToLoss returns a line that leads from the name of a mode's proposal to
 // the spec of the loss that the proposal fixed. It returns "" for any other name.
-func (env *environment) pointerToLoss(name string) string {
-	catalog := env.modes()
+func (env *Environment) PointerToLoss(name string) string {
+	catalog := env.Modes()
 	if catalog == nil || filetree.Existing(name) != "" {
 		return ""
 	}
@@ -60,23 +61,23 @@ func (env *environment) pointerToLoss(name string) string {
 }
 
 // announceTopic reports what a ticket, KIP or protocol version selected.
-func (env *environment) announceTopic(l *load.Loader, name string) {
+func (env *Environment) announceTopic(l *load.Loader, name string) {
 	if _, renamed := env.Specs.Former(name); renamed {
 		return // Loading the spec reported its new name.
 	}
 	if found, _ := l.Suite.Find(name); len(found) == 1 && specfile.IsModule(found[0].Model) {
 		return
 	} else if len(found) == 1 {
-		fmt.Fprintf(env.err, "mc: %s selects the built-in spec %s\n", name, found[0].Name)
+		fmt.Fprintf(env.Err, "mc: %s selects the built-in spec %s\n", name, found[0].Name)
 	} else if len(found) > 1 {
-		fmt.Fprintf(env.err, "mc: %s selects the %d built-in specs that refer to it\n", name, len(found))
+		fmt.Fprintf(env.Err, "mc: %s selects the %d built-in specs that refer to it\n", name, len(found))
 	} else if model, set, ok := l.ProtocolVersion(name); ok {
-		fmt.Fprintf(env.err, "mc: %s is a protocol version; checking --model %s --set %s\n", name, model, set)
+		fmt.Fprintf(env.Err, "mc: %s is a protocol version; checking --model %s --set %s\n", name, model, set)
 	}
 }
 
 // announceOtherMeanings says what else the name of a built-in spec can mean, apart from the spec's own model.
-func (env *environment) announceOtherMeanings(spec *specfile.Spec) {
+func (env *Environment) announceOtherMeanings(spec *specfile.Spec) {
 	var chosen string
 	var others []string
 	for _, s := range env.Senses(spec.Name) {
@@ -84,26 +85,26 @@ func (env *environment) announceOtherMeanings(spec *specfile.Spec) {
 		case s.Spec == spec.Name:
 			chosen = s.Is
 		case s.Ref == "" && s.Model != spec.Model:
-			others = append(others, s.Is+"; to check that instead, run "+commandFor(s))
+			others = append(others, s.Is+"; to check that instead, run "+CommandFor(s))
 		}
 	}
 	if chosen != "" && len(others) > 0 {
-		env.notify(fmt.Sprintf("using %s. The name %s can also mean %s", chosen, spec.Name, strings.Join(others, ", and ")))
+		env.Notify(fmt.Sprintf("using %s. The name %s can also mean %s", chosen, spec.Name, strings.Join(others, ", and ")))
 	}
 }
 
-// warnControlsUnchecked tells the author of a spec that this command does not run its controls or its grid.
-func (env *environment) warnControlsUnchecked(s *specfile.Spec) {
+// WarnControlsUnchecked tells the author of a spec that this command does not run its controls or its grid.
+func (env *Environment) WarnControlsUnchecked(s *specfile.Spec) {
 	if len(s.Controls) > 0 && !load.OriginOf(env.Specs, s).IsBuiltin() {
-		env.warnings.Warnf("the controls of %s were not checked; only %s runs controls", s.Name, program.Hint("mc check"))
+		env.Warnings.Warnf("the controls of %s were not checked; only %s runs controls", s.Name, program.Hint("mc check"))
 	}
 	if len(s.Grid) > 0 {
 		env.Warn(fmt.Sprintf("the grid of %s was not checked; only %s searches a grid", s.Name, program.Hint("mc check")))
 	}
 }
 
-// warnOfEditedCopy warns that a command uses a built-in model, if the project has an edited copy of the module.
-func (env *environment) warnOfEditedCopy(command string) {
+// WarnOfEditedCopy warns that a command uses a built-in model, if the project has an edited copy of the module.
+func (env *Environment) WarnOfEditedCopy(command string) {
 	catalog, err := load.Host{Suite: env.Suite}.ModuleModes()
 	if err != nil {
 		return
@@ -120,19 +121,35 @@ func (env *environment) warnOfEditedCopy(command string) {
 	}
 }
 
-// warnIfBuiltin is warnOfEditedCopy if a target is a mode or a built-in module.
-func (env *environment) warnIfBuiltin(command string, targets []load.Target) {
+// WarnIfBuiltin is WarnOfEditedCopy if a target is a mode or a built-in module.
+func (env *Environment) WarnIfBuiltin(command string, targets []load.Target) {
 	if slices.ContainsFunc(targets, func(t load.Target) bool { return t.IsQuestion() || builtin.Is(t.Spec.Model) }) {
-		env.warnOfEditedCopy(command)
+		env.WarnOfEditedCopy(command)
 	}
 }
 
 // addHint is exit.AddHint. It also says where to get the configuration of a copy of the built-in module.
-func (env *environment) addHint(err error) error {
+func (env *Environment) addHint(err error) error {
 	catalog, missing := load.Host{Suite: env.Suite}.ModuleModes()
 	isCopy := func(arg string) bool { return sourcefs.Base(arg) == catalog.Model }
-	if transition.NeedOf(err) == transition.NeedsConfig && missing == nil && slices.ContainsFunc(env.args, isCopy) {
+	if transition.NeedOf(err) == transition.NeedsConfig && missing == nil && slices.ContainsFunc(env.Args, isCopy) {
 		err = fmt.Errorf("%w\n  hint: %s writes this module with its configuration and its specs", err, suggest.Command("init", "--module"))
 	}
 	return exit.AddHint(err)
+}
+
+// CommandFor is the command that asks for one of the things that a name means.
+func CommandFor(s suite.Sense) string {
+	switch {
+	case s.Spec != "":
+		return program.Hint("mc check ") + s.Spec
+	case s.Set != "":
+		return program.Hint("mc check --model ") + s.Model + " --set " + s.Set
+	case s.Model != "":
+		return program.Hint("mc check --model ") + s.Model
+	}
+	if number, is := strings.CutPrefix(s.Ref, suite.Proposals+"-"); is {
+		return program.Hint("mc list specs --kip ") + number
+	}
+	return program.Hint("mc list specs --ticket ") + s.Ref
 }

@@ -1,4 +1,4 @@
-package cli
+package cmdbase
 
 import (
 	"cmp"
@@ -28,13 +28,14 @@ import (
 
 // This file writes traces to files.
 
-// traceOutput is the argument of -o: a file, a directory, or "" for no output.
-type traceOutput string
+// TraceOutput is the argument of -o: a file, a directory, or "" for no output.
+type TraceOutput string
 
-func (o traceOutput) isDir() bool { return isDirectory(string(o)) }
+// IsDir reports whether the output is a directory.
+func (o TraceOutput) IsDir() bool { return IsDirectory(string(o)) }
 
 // shown returns the name of the output in a message.
-func (o traceOutput) shown() string {
+func (o TraceOutput) shown() string {
 	if o == outfile.Dash {
 		return "standard output"
 	}
@@ -42,16 +43,16 @@ func (o traceOutput) shown() string {
 }
 
 // file returns the file for the trace of a spec. The extension applies only in a directory.
-func (o traceOutput) file(spec, extension string) string {
-	if !o.isDir() {
+func (o TraceOutput) file(spec, extension string) string {
+	if !o.IsDir() {
 		return string(o)
 	}
 	return filepath.Join(string(o), strings.ReplaceAll(spec, "/", "-")+"."+extension)
 }
 
-// addFlags lets a trace of a target follow later edits of its spec, if the output is in the suite of that spec.
+// AddFlags lets a trace of a target follow later edits of its spec, if the output is in the suite of that spec.
 // The trace and wider may be nil.
-func (o traceOutput) addFlags(t *load.Target, f *traces.File, wider *report.Wider) {
+func (o TraceOutput) AddFlags(t *load.Target, f *traces.File, wider *report.Wider) {
 	flags := t.TraceFlags(o.file(t.Spec.Name, "json"), cmp.Or(wider, new(report.Wider)).Changed)
 	if f != nil && flags != nil {
 		f.Spec.Flags = flags
@@ -59,25 +60,25 @@ func (o traceOutput) addFlags(t *load.Target, f *traces.File, wider *report.Wide
 	}
 }
 
-// saveReport writes the trace of a report, and records the file in r.Saved if mc can replay it.
+// SaveReport writes the trace of a report, and records the file in r.Saved if mc can replay it.
 // A directory receives the trace and the HTML report of a failure only.
-func (o traceOutput) saveReport(ctx context.Context, env *environment, l *load.Loader, r *report.Report, passed bool) error {
+func (o TraceOutput) SaveReport(ctx context.Context, env *Environment, l *load.Loader, r *report.Report, passed bool) error {
 	switch {
 	case o == "":
 		return nil
-	case o.isDir():
+	case o.IsDir():
 		file, err := o.saveFailure(ctx, l, r.Subject.Name, r.Wrong(), passed)
 		r.Saved = cmp.Or(file, r.Saved)
 		return err
 	case r.TraceToSave() == nil:
-		return o.removeStale(env, l, passed)
+		return o.RemoveStale(env, l, passed)
 	}
-	f, format, saved := r.TraceToSave(), formatOf(string(o)), *r
-	if canReadBack(string(o)) {
+	f, format, saved := r.TraceToSave(), FormatOf(string(o)), *r
+	if CanReadBack(string(o)) {
 		saved.Saved = string(o)
 	}
-	options := renderOptions(suggest.Replay(&saved, f))
-	if err := addModelDetails(ctx, l, format, f, &options); err != nil {
+	options := RenderOptions(suggest.Replay(&saved, f))
+	if err := AddModelDetails(ctx, l, format, f, &options); err != nil {
 		return err
 	}
 	if format.Compares {
@@ -86,7 +87,7 @@ func (o traceOutput) saveReport(ctx context.Context, env *environment, l *load.L
 	if script := r.Outcome.Script; script != nil && script.Outline != nil && f.Source == nil {
 		options.Outline = script.Outline.Steps
 	}
-	if err := env.saveTrace(string(o), f, "", format.Name, options); err != nil {
+	if err := env.SaveTrace(string(o), f, "", format.Name, options); err != nil {
 		return err // The file may still hold an earlier trace, so the report must not name it.
 	}
 	r.Saved = saved.Saved
@@ -94,7 +95,7 @@ func (o traceOutput) saveReport(ctx context.Context, env *environment, l *load.L
 }
 
 // saveFailure writes f to a directory, and returns the name of its file. Without a trace, a pass removes the earlier files.
-func (o traceOutput) saveFailure(ctx context.Context, l *load.Loader, name string, f *traces.File, passed bool) (string, error) {
+func (o TraceOutput) saveFailure(ctx context.Context, l *load.Loader, name string, f *traces.File, passed bool) (string, error) {
 	trace := regression.FileFor(o.file(name, "json"), f)
 	if f == nil && regression.IsKept(trace) {
 		return "", nil
@@ -110,7 +111,7 @@ func (o traceOutput) saveFailure(ctx context.Context, l *load.Loader, name strin
 	files := fileguard.Set{Kind: ownfile.Trace}
 	defer files.Discard()
 	for _, file := range paths {
-		format, options := formatOf(file), renderOptions(suggest.Command("replay", trace))
+		format, options := FormatOf(file), RenderOptions(suggest.Command("replay", trace))
 		if format.Compares {
 			options.Comparison, options.Background = replay.WithFix(ctx, l, f), replay.Background(l, f)
 		}
@@ -127,7 +128,7 @@ func (o traceOutput) saveFailure(ctx context.Context, l *load.Loader, name strin
 // removeTraces removes those of the files that hold an earlier run's trace.
 func removeTraces(l *load.Loader, files []string) error {
 	var removed []string
-	defer func() { notifyRemoved(l.Notify, removed) }()
+	defer func() { NotifyRemoved(l.Notify, removed) }()
 	for _, file := range files {
 		if gone, err := fileguard.Remove(file, ownfile.Trace); err != nil {
 			return exit.IO(err)
@@ -138,43 +139,43 @@ func removeTraces(l *load.Loader, files []string) error {
 	return nil
 }
 
-// notifyRemoved names the files of an earlier run that mc has removed.
-func notifyRemoved(notify func(string), files []string) {
+// NotifyRemoved names the files of an earlier run that mc has removed.
+func NotifyRemoved(notify func(string), files []string) {
 	if len(files) > 0 {
-		notify("removed " + listFiles(files) + ", left by an earlier run")
+		notify("removed " + ListFiles(files) + ", left by an earlier run")
 	}
 }
 
-// listFiles names at most two files.
-func listFiles(files []string) string {
+// ListFiles names at most two files.
+func ListFiles(files []string) string {
 	if n := len(files); n > 2 {
 		return fmt.Sprintf("%d files from %s to %s", n, files[0], files[n-1])
 	}
 	return strings.Join(files, " and ")
 }
 
-// saveError writes the trace that leads to an evaluation error, if err has one.
-func (o traceOutput) saveError(env *environment, t *load.Target, err error) error {
+// SaveError writes the trace that leads to an evaluation error, if err has one.
+func (o TraceOutput) SaveError(env *Environment, t *load.Target, err error) error {
 	e, ok := errors.AsType[*registry.EvaluationError](err)
 	if !ok || e.Trace == nil || o == "" {
 		return nil
 	}
-	o.addFlags(t, e.Trace, nil)
+	o.AddFlags(t, e.Trace, nil)
 	file := o.file(t.Spec.Name, "json")
-	if o.isDir() {
+	if o.IsDir() {
 		file = regression.FileFor(file, e.Trace)
 		if err := fileguard.Permit(file, fileguard.Change{Kind: ownfile.Trace}); err != nil {
 			return exit.IO(err)
 		}
 	}
-	return env.saveTrace(file, e.Trace, "", formatOf(file).Name, renderOptions(replayHint(file)))
+	return env.SaveTrace(file, e.Trace, "", FormatOf(file).Name, RenderOptions(ReplayHint(file)))
 }
 
-// removeStale reports that there is no trace. After a pass, it removes the trace of an earlier run,
+// RemoveStale reports that there is no trace. After a pass, it removes the trace of an earlier run,
 // which could be mistaken for a new one.
-func (o traceOutput) removeStale(env *environment, l *load.Loader, passed bool) error {
+func (o TraceOutput) RemoveStale(env *Environment, l *load.Loader, passed bool) error {
 	if outfile.IsStream(string(o)) {
-		env.outputs.Skip(string(o))
+		env.Outputs.Skip(string(o))
 		l.Notifyf("the check produced no trace, so nothing was written to %s", o.shown())
 		return nil
 	}
@@ -205,13 +206,13 @@ func (o traceOutput) removeStale(env *environment, l *load.Loader, passed bool) 
 func notifyKept(l *load.Loader, subject string, files ...string) bool {
 	kept := slices.DeleteFunc(slices.Clone(files), func(file string) bool { return !ownfile.Trace.Matches(file) })
 	if len(kept) > 0 {
-		l.Notifyf("%s produced no trace, but did not pass in full; kept %s, left by an earlier run", subject, listFiles(kept))
+		l.Notifyf("%s produced no trace, but did not pass in full; kept %s, left by an earlier run", subject, ListFiles(kept))
 	}
 	return len(kept) > 0
 }
 
-// formatOf returns the format that the extension of a file selects. The default is JSON.
-func formatOf(file string) render.Format {
+// FormatOf returns the format that the extension of a file selects. The default is JSON.
+func FormatOf(file string) render.Format {
 	format, known := render.For(file)
 	if !known {
 		format, _ = render.Find("json")
@@ -222,53 +223,54 @@ func formatOf(file string) render.Format {
 // imageExtensions name the picture formats that mc cannot write.
 var imageExtensions = []string{".png", ".jpg", ".jpeg", ".gif", ".webp", ".avif", ".bmp", ".tif", ".tiff", ".eps", ".pdf"}
 
-// warnOfImageNames warns of each output file whose name promises such a format.
-func (env *environment) warnOfImageNames() {
-	for _, file := range env.files.Outputs {
-		if extension := strings.ToLower(filepath.Ext(file)); slices.Contains(imageExtensions, extension) && !isDirectory(file) {
+// WarnOfImageNames warns of each output file whose name promises such a format.
+func (env *Environment) WarnOfImageNames() {
+	for _, file := range env.Files.Outputs {
+		if extension := strings.ToLower(filepath.Ext(file)); slices.Contains(imageExtensions, extension) && !IsDirectory(file) {
 			env.Warn("mc cannot write " + extension + " files, so the output for " + file + " is text; for a picture of a trace, use the extension .svg")
 		}
 	}
 }
 
-// replayHint returns the command that replays the trace in an output, or "" for a stream.
-func replayHint(file string) string {
+// ReplayHint returns the command that replays the trace in an output, or "" for a stream.
+func ReplayHint(file string) string {
 	if outfile.IsStream(file) {
 		return ""
 	}
 	return suggest.Command("replay", file)
 }
 
-func renderOptions(replay string) render.Options {
+// RenderOptions returns the options of an exported trace that the given command replays.
+func RenderOptions(replay string) render.Options {
 	return render.Options{Replay: replay, Text: tell.Options{Unicode: true}}
 }
 
-// addModelDetails replays a trace if its format shows details that only the model knows.
-func addModelDetails(ctx context.Context, l *load.Loader, format render.Format, f *traces.File, o *render.Options) error {
+// AddModelDetails replays a trace if its format shows details that only the model knows.
+func AddModelDetails(ctx context.Context, l *load.Loader, format render.Format, f *traces.File, o *render.Options) error {
 	if format.Names && f.Source == nil || format.Name == "script" || format.Branches || format.Drives {
 		return replay.AddDetails(ctx, l, f, cmp.Or(f.Spec.Name, "the trace"), format, o)
 	}
 	return nil
 }
 
-// saveTrace writes f to a file. from is the file that f was read from, or "".
-func (env *environment) saveTrace(file string, f *traces.File, from, format string, o render.Options) error {
-	return env.create(file, traceWriter(file, f, from, format, o))
+// SaveTrace writes f to a file. from is the file that f was read from, or "".
+func (env *Environment) SaveTrace(file string, f *traces.File, from, format string, o render.Options) error {
+	return env.Create(file, traceWriter(file, f, from, format, o))
 }
 
-// saveExport writes an export of the explorer. A JSON trace names its modules relative to its own directory.
-func (env *environment) saveExport(file, text string) error {
-	if formatOf(file).Name != "json" {
-		return env.outputs.WriteBytes(file, []byte(text))
+// SaveExport writes an export of the explorer. A JSON trace names its modules relative to its own directory.
+func (env *Environment) SaveExport(file, text string) error {
+	if FormatOf(file).Name != "json" {
+		return env.Outputs.WriteBytes(file, []byte(text))
 	}
 	f, err := render.Read(strings.NewReader(text))
 	if err != nil {
 		return err
 	}
-	return env.saveTrace(file, f, "", "json", render.Options{})
+	return env.SaveTrace(file, f, "", "json", render.Options{})
 }
 
-// traceWriter returns the function that writes the content of the file for saveTrace.
+// traceWriter returns the function that writes the content of the file for SaveTrace.
 func traceWriter(file string, f *traces.File, from, format string, o render.Options) func(io.Writer) error {
 	if s := f.Source; format == "script" {
 		o.Dir = traceDir(file)
@@ -278,7 +280,7 @@ func traceWriter(file string, f *traces.File, from, format string, o render.Opti
 		if !filepath.IsAbs(dir) {
 			dir = filepath.Join(filetree.RealPath(traceDir(from)), dir)
 		}
-		source.Dir = relativeDir(filetree.RealPath(traceDir(file)), filetree.RealPath(dir))
+		source.Dir = RelativeDir(filetree.RealPath(traceDir(file)), filetree.RealPath(dir))
 		trace.Source, f = &source, &trace
 	}
 	return func(out io.Writer) error { return render.Render(out, f, format, o) }
@@ -293,9 +295,9 @@ func traceDir(file string) string {
 	return filepath.Dir(file)
 }
 
-// relativeDir returns the path from base to dir. It returns "" if that path would spell
+// RelativeDir returns the path from base to dir. It returns "" if that path would spell
 // out all of dir, because a trace must not depend on where a project is checked out.
-func relativeDir(base, dir string) string {
+func RelativeDir(base, dir string) string {
 	relative, err := filepath.Rel(base, dir)
 	if err != nil || strings.HasSuffix(relative, ".."+dir[len(filepath.VolumeName(dir)):]) || base == filepath.Dir(base) && base != dir {
 		return ""
