@@ -108,7 +108,7 @@ func (p *tab) wantResultOfCommand(dir, version string) {
 		p.t.Fatalf("%s: %v\n%s", commands[0], err, stderr)
 	}
 	want, verdict := result.Change, p.names("[data-replay-verdict]", "data-replay-verdict")[0]
-	names := p.visible(`[aria-labelledby="heading-all"] thead th`)[1:]
+	names := p.names(`[aria-labelledby="heading-all"] thead th`, "title")[1:]
 	isGreen := len(p.visible(`[data-world="1"] .chip.good`)) > 0
 	if verdict != want.Verdict || !slices.Equal(names, []string{want.From, want.To}) || isGreen != (verdict == "fixed") {
 		p.t.Errorf("the page has the verdict %q (green: %t) and the names %q, but %s says %+v", verdict, isGreen, names, commands[0], want)

@@ -50,10 +50,10 @@ func (p *tab) snapshot() snapshot {
 		const pending = "[data-busy], [data-coach=pending], [data-progress]";
 		while (document.querySelector(pending) || !document.querySelector("h1")) await new Promise((done) => setTimeout(done, 10));
 		const all = (s) => [...document.querySelectorAll(s)];
-		const parts = '[data-page] > h2, [data-lane], [data-alert], [data-action="take"], [data-error], [data-blank], [data-field="step"]';
+		const parts = '#heading-lesson, [data-lane], [data-alert], [data-action="take"], [data-error], [data-blank], [data-field="step"]';
 		const text = (e) => (e.matches("input") ? e.value : e.textContent);
 		const sought = document.querySelector(".search:not([hidden]) [data-sought]");
-		const isSolved = all("[data-solved]").length > 0 && all("[data-page] > h2")[0].textContent.startsWith("Exercise 1");
+		const isSolved = all("[data-solved]").length > 0 && all("#heading-lesson")[0].textContent.startsWith("Exercise 1");
 		return {
 			Address: location.href,
 			State: all(parts).filter((e) => e.checkVisibility()).map(text).join("\n"),

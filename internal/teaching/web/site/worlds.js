@@ -240,7 +240,7 @@ function tableOf(s, at) {
           'tr',
           {},
           el('th', { scope: 'col' }, 'Step'),
-          answer.labels.map((n) => el('th', { scope: 'col' }, n)),
+          answer.labels.map((label, i) => el('th', { scope: 'col', title: answer.names[i] }, label)),
         ),
       ),
       el(
