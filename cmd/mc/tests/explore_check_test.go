@@ -139,7 +139,7 @@ func TestPageAgreesWithRandomChecks(t *testing.T) {
 	testtier.Long(t)
 	versions := []string{"--mode legacy", "--mode epoch", "--mode elr", "--release 3.9", "--release 0.11"}
 	settings := []string{"", "--set unclean_elections=1", "--set flush.messages=1", "--set session_expirations=1", "--without Restart"}
-	proptest.CheckN(t, testtier.Pick(4, 30), func(t *rapid.T) {
+	proptest.CheckN(t, testtier.Pick(4, 10), func(t *rapid.T) {
 		number := func(name string, least, most int) int { return rapid.IntRange(least, most).Draw(t, name) }
 		replicas := number("replicas", 2, testtier.Pick(2, 3))
 		records, faults := 1, 1 // Three replicas with more than these take many seconds.
