@@ -164,11 +164,13 @@ exercises:
     most: 10
     task: >-
       Make the leader lack a committed record. Add at most 7 steps. You may move leadership with elections, but you may not use
-      crashes or other failures, expired sessions, unclean elections or reconfiguration.
+      crashes, power failures, disk replacements, expired sessions or unclean elections.
     added: [unclean_elections, admin_unclean_elections, disk_replacements]
     offers: [Produce, Fetch, FetchEarly, Respond, Learn, Shrink, LagTimeout, Elect,
              AckCheck, Read, Poll, ListLatest, ProduceTimeout, Retry, WriteMarker, AbortHanging,
-             ShutDown, Stop, Restart, Checkpoint, Retain, AskLatest, AskEarliest]
+             ShutDown, Stop, Restart, Checkpoint, Retain, AskLatest, AskEarliest,
+             DirFails, ReportDir, LoadFails, HalfAppend, PartitionFails, OtherFails, Depose, DeposedWrites,
+             ChangeMinIsr, RemoveReplica, Reassign, ReassignOrdered]
     commands: [fetch, respond, elect, learn]
     start: |
       model: kafka

@@ -106,14 +106,14 @@ exercises:
     most: 8
     task: >-
       Make the leader lack a committed record, with KIP-903 and min.insync.replicas=1. Add at most 6 steps,
-      without process crashes, planned or unclean elections, or reconfiguration.
+      without process crashes, and without planned or unclean elections.
     added: [unclean_elections, admin_unclean_elections]
     offers: [Produce, Fetch, FetchEarly, Respond, Learn, ProposeShrink, LagTimeout,
              AlterPartition, LateAlterPartition, AlterPartitionAnswer,
              AckCheck, Read, Poll, ListLatest, ProduceTimeout, Retry, WriteMarker, AbortHanging,
              ShutDown, Stop, Restart, Checkpoint, Flush, DeleteRecords, Retain, AskLatest, AskEarliest,
              Fence, Unfence, LossyCrash, PartialCrash, LoadingCrash, LoseAnswer, Resend, PartitionFails,
-             ReplaceDisk, DirFails, LoadFails, HalfAppend]
+             ReplaceDisk, DirFails, LoadFails, HalfAppend, RemoveReplica, Reassign, ReassignOrdered]
     commands: [learn, fence, unfence, power-failure, restart]
     start: |
       model: kafka

@@ -20,18 +20,14 @@ import (
 	"mc/model"
 )
 
-const (
-	reconfiguration = " ChangeMinIsr RemoveReplica Reassign ReassignOrdered"
-	diskFaults      = " ReplaceDisk DirFails ReportDir LoadFails HalfAppend"
-	powerFailures   = " LossyCrash PartialCrash LoadingCrash"
-)
+const powerFailures = " LossyCrash PartialCrash LoadingCrash"
 
 // excludedActions has the actions that the words of each task exclude, by lesson. The words permit all others.
 var excludedActions = map[string]string{
-	"kip-101": "Kill Fence Unfence ElectUnclean PartitionFails OtherFails Depose DeposedWrites" + powerFailures + diskFaults + reconfiguration,
-	"kip-320": "Kill Fence Unfence" + powerFailures + reconfiguration,
-	"kip-903": "Kill Elect ElectUnclean" + reconfiguration,
-	"kip-966": "Kill LoadingCrash ElectUnclean" + diskFaults + reconfiguration,
+	"kip-101": "Kill Fence Unfence ElectUnclean ReplaceDisk" + powerFailures,
+	"kip-320": "Kill Fence Unfence" + powerFailures,
+	"kip-903": "Kill Elect ElectUnclean ChangeMinIsr",
+	"kip-966": "Kill LoadingCrash ElectUnclean ReplaceDisk",
 }
 
 // setupConstants are the numbers that configure the cluster. The other numbers only limit steps.
@@ -176,7 +172,7 @@ func TestAnswersWithEachFaultAndSetting(t *testing.T) {
 		solution := followHints(t, x.adviser(t), x.Film.Steps)
 		bounds, settings := otherValues(t, x.Film.Place.Set)
 		if !testtier.Full() {
-			bounds = []change{{"min_isr_changes", "1", true}, {"reassignments", "1", true}, {"dir_failures", "1", true}}
+			bounds = []change{{"min_isr_changes", "1", true}, {"process_crashes", "1", true}, {"disk_replacements", "1", true}}
 			settings = append(testtier.Sample(settings, 2), change{"unclean_elections", "1", false})
 		}
 		rejected := 0
@@ -285,5 +281,14 @@ func TestPageDoesNotPlayOtherActions(t *testing.T) {
 	x := exerciseOf(t, "kip-903", 2)
 	if _, err := kafkaEngine().Answer(t.Context(), web.Question{Op: "answer", Text: x.typed("min-isr: 2")}, func(web.Progress) {}); err == nil {
 		t.Error("the page draws a step that the exercise does not offer")
+	}
+}
+
+// The task of the release says nothing against a reassignment.
+func TestAnswerWithAReassignmentKeepsItsGrade(t *testing.T) {
+	testtier.Long(t)
+	answer := exerciseOf(t, "kip-966", 1).typed("reassign: {remove: [b2, b3]}; power-failure: b1; restart: b1; learn: b1")
+	if got := verdictOn(t, answer); !got.Right {
+		t.Errorf("the answer has the grade %+v", got)
 	}
 }
