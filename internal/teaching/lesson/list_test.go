@@ -35,15 +35,26 @@ func TestClassLists(t *testing.T) {
 		"HTML":                        {"Name,Online text\nAnn,\"<p dir=\"\"ltr\"\"><a href=\"\"$escaped\"\">$escaped</a>&nbsp;<br></p>\"\n", "Ann=1", 1},
 		"plain text":                  {"Ann\nBob: $1 and $2\nCy \"C\" Poe <$2>\n", "Ann=missing Bob, and=1 Bob, and=2 Cy \"C\" Poe=2 Cy \"C\" Poe=missing", 0},
 		"only links":                  {"Homework\n$1\n", "list.csv:2=1", 1},
+		"text in place of a link":     {"Name,Link\nAl,\nAnn,n/a\nBob,$1\n", "Al=missing Ann, n/a=missing Bob=1", 1},
+		"preamble above a gap":        {"Course,Kafka\n\nName,Link\nBob,$1\n", "Bob=1", 2},
+		"no row is complete":          {"Name,Ex 1,Ex 2\nAnn,$1,\nBob,,$2\n", "Ann=1 Ann=missing Bob=2 Bob=missing", 1},
+		"a choice of exercises":       {"Name,Link\nAnn,$1\nBob,$2\n", "Ann=1 Bob=2", 1},
+		"no-break space":              {"Name,Link\nAnn,<p>$1&nbsp;done</p>\n", "Ann, done=1", 1},
+		"YAML in a comment":           {"Name,Link,Note\nAnn,$1,\"I used\nmodel: kafka\n\"\n", "Ann, I used model: kafka=1", 1},
+		"list.txt: last name first":   {"Doe, Ann\nRoe, Bob $1\n", "Doe, Ann=missing Roe, Bob=1", 0},
 		"damaged link":                {"Ann,$1,$2\nBob,$1,$2%\n", "Ann=1 Ann=2 Bob=1 Bob=missing", 0},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Chdir(t.TempDir())
-			if err := os.WriteFile("list.csv", []byte(links.Replace(c.list)), 0o600); err != nil {
+			file, _, isNamed := strings.Cut(name, ": ")
+			if !isNamed {
+				file = "list.csv"
+			}
+			if err := os.WriteFile(file, []byte(links.Replace(c.list)), 0o600); err != nil {
 				t.Fatal(err)
 			}
 			skipped := 0
-			all, _ := b.Submissions([]string{"list.csv"}, func(string) { skipped++ })
+			all, _ := b.Submissions([]string{file}, func(string) { skipped++ })
 			var got []string
 			for _, s := range all {
 				result := "missing"

@@ -16,8 +16,8 @@ import (
 
 // row is a record of a list that is not empty.
 type row struct {
-	line  int
-	cells []cell
+	line, endLine int
+	cells         []cell
 }
 
 // cell is a field of a record.
@@ -73,7 +73,7 @@ func (r row) label() string {
 }
 
 func appendRow(rows []row, line int, fields []string) []row {
-	r := row{line: line}
+	r := row{line: line, endLine: line + strings.Count(strings.Join(fields, ""), "\n")}
 	for _, field := range fields {
 		r.cells = append(r.cells, parseCell(field))
 	}
@@ -139,33 +139,4 @@ func readCSV(text string, separator rune) (rows []row, err error) {
 		line, _ := reader.FieldPos(0)
 		rows = appendRow(rows, line, fields)
 	}
-}
-
-// headerRows returns the number of rows up to and including the header. The header is the last row above
-// the first link that has text in every column of links. An address of another page does not count as text.
-func headerRows(rows []row) int {
-	first := slices.IndexFunc(rows, func(r row) bool { return r.links() != nil })
-	if first < 0 {
-		return 0
-	}
-	if r := rows[first]; len(r.cells) == 1 && r.label() != "" {
-		return 0 // Without columns, a title looks like the name of a student without a link.
-	}
-	var columns []int
-	for _, r := range rows[first:] {
-		for i, c := range r.cells {
-			if c.links != nil {
-				columns = collect.AppendNew(columns, i)
-			}
-		}
-	}
-	for i, r := range slices.Backward(rows[:first]) {
-		lacksText := func(column int) bool {
-			return column >= len(r.cells) || !hasText(anyLink.ReplaceAllString(r.cells[column].text, ""))
-		}
-		if !slices.ContainsFunc(columns, lacksText) {
-			return i + 1
-		}
-	}
-	return 0
 }

@@ -29,11 +29,11 @@ type Submission struct {
 
 const maxList = 8 * bounded.MiB
 
-const lessonLinkPattern = `(?:\b[a-z]+://[^\s#"<>|]*)?#lesson\?[^\s,;"<>|\]#]*`
+const lessonLinkPattern = `(?:\b[a-z]+://[^\s\pZ#"<>|]*)?#lesson\?[^\s\pZ,;"<>|\]#]*`
 
 var (
 	lessonLink = lazyregexp.New(lessonLinkPattern)
-	anyLink    = lazyregexp.New(lessonLinkPattern + `|\b[a-z]+://[^\s,;"<>|\]]*`)
+	anyLink    = lazyregexp.New(lessonLinkPattern + `|\b[a-z]+://[^\s\pZ,;"<>|\]]*`)
 	// escapedAmpersand matches the separator of a link that was copied from HTML.
 	escapedAmpersand = lazyregexp.New(`&(amp;)+`)
 	// specKey finds a line that only an exercise file has. A list can label its rows with "name:".
@@ -54,11 +54,11 @@ func (b *Book) Submissions(args []string, notify func(string)) (all []Submission
 		}
 		data, err := readStart(arg)
 		text := textenc.Decode(data)
-		isList := anyLink.MatchString(text) && !specKey.MatchString(text)
+		isList := anyLink.MatchString(text) && (isSpreadsheet(arg) || !specKey.MatchString(text))
 		switch {
 		case err != nil:
 			all = append(all, Submission{Source: arg, Err: specfile.Unreadable(arg, err)})
-		case !anyLink.MatchString(text) && strings.EqualFold(filepath.Ext(arg), ".csv"):
+		case !anyLink.MatchString(text) && isSpreadsheet(arg):
 			all = append(all, Submission{Source: arg, Err: fmt.Errorf("%s: the list has no links; export the addresses of the links as text", arg)})
 		case !isList:
 			spec, err := specfile.Parse(arg, data)
@@ -70,6 +70,12 @@ func (b *Book) Submissions(args []string, notify func(string)) (all []Submission
 		}
 	}
 	return all, isSingle
+}
+
+// isSpreadsheet reports whether the name of a file says that it has columns.
+func isSpreadsheet(file string) bool {
+	extension := strings.ToLower(filepath.Ext(file))
+	return extension == ".csv" || extension == ".tsv"
 }
 
 // readStart reads enough of a file to tell whether it exceeds maxList.
