@@ -61,7 +61,7 @@ func Set(name, value string) Option { return flag("set", name+"="+value) }
 // Needs mentions track_acks, an invariant needs that constant, and Check turns it on if it is
 // unset.
 //
-// The search uses no state reduction, so start with Records(1).
+// Without [Symmetric], the search uses no state reduction, so start with Records(1).
 func Invariants(properties ...model.Property[kafka.State]) Option {
 	return Option{func(c *config) { c.invariants = append(c.invariants, properties...) }}
 }

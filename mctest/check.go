@@ -19,16 +19,17 @@ import (
 	"mc/traces/tell"
 )
 
-// Check searches the states of a model, and runs one subtest for each property. The test passes if
-// mc check would exit with code 0. A subtest fails with the counterexample if its property is
-// violated.
+// Check searches the states of a model, and runs one subtest for each property that it checks. By
+// default, those are the properties without OnRequest. Check judges the verdicts as mc check does.
+// A subtest fails with the counterexample if its property is violated.
 //
-// A subtest also fails if its verdict is vacuous, or if mc could check the property only in part.
-// For example, a property that the test names may stop applying in some states through
-// model.Property.Waived. To accept such a result, pass [Expect].
+// A subtest also fails if mc could check the property only in part. For example, a property that
+// the test names may stop applying in some states through model.Property.Waived. A vacuous property
+// fails if the test names it, or if no other property was tested. To accept such a result, pass
+// [Expect].
 //
-// The test logs the actions that were never enabled. It fails if an action or a property modifies
-// its input in one of its first 10,000 calls.
+// After a complete search, the test logs the actions that were never enabled. The test fails if an
+// action or a property modifies its input in one of its first 10,000 calls.
 func Check[S comparable](t *testing.T, m *model.Model[S], given ...Option) {
 	t.Helper()
 	check(t, withFieldNames(transition.Of(m)), optionsOf(given))

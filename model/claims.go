@@ -9,9 +9,10 @@ func Invariant[S comparable](name, doc string, check func(s *S) error) Property[
 	return Property[S]{Name: name, Doc: doc, Kind: Always, State: check}
 }
 
-// ActionProperty returns the property that check returns nil for every step from a reachable state.
-// That includes a step to a state that the search has already visited. Use it for a requirement
-// that compares the states before and after a step, such as "the counter never decreases".
+// ActionProperty returns a property of steps. It holds if check returns nil for every step from a
+// reachable state. That includes a step to a state that the search has already visited. Use it for
+// a requirement that compares the states before and after a step, such as "the counter never
+// decreases".
 func ActionProperty[S comparable](name, doc string, check func(before *S, a Action, after *S) error) Property[S] {
 	return Property[S]{Name: name, Doc: doc, Kind: Step, Step: check}
 }

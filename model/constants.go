@@ -30,12 +30,13 @@ type Constant struct {
 	Role Role
 
 	// NotThere reports that the constant has no meaning with the current values of the other
-	// constants. It keeps its default, and a user may not set it.
+	// constants. [Resolve] still accepts a value for it. To reject such a value, return an error
+	// from Template.Constants.
 	NotThere bool
 
 	// Needs are the conditions, in the syntax of Unmet, under which the constant is meant to be used.
-	// They are only hints: if one is unmet, mc compares the model with and without the constant,
-	// and warns if it finds no difference.
+	// They are only hints. If a check changes the constant although one is unmet, mc compares the
+	// model with and without that change. It warns if it finds no difference.
 	Needs []string
 
 	// Prevents names the value that rules out some failure, if there is such a value.

@@ -14,11 +14,11 @@
 //
 // # States
 //
-// The state type S may contain only booleans, integers, and arrays and structs of them,
-// without padding. Two states are equal if their bytes are equal. Size the type for the
-// largest configuration. If Model.Widest gives the largest value of each field, the search
-// stores only the bits that those values need. Package model/small has sets and queues
-// that follow these rules.
+// The state type S may contain only booleans, integers of a fixed size, and arrays and
+// structs of them, without padding. Two states are equal if their bytes are equal. Size
+// the type for the largest configuration. If Model.Widest gives a mask of the bits that
+// each field can have, the search stores only those bits. Package model/small has sets and
+// queues for use in a state.
 //
 // # Actions
 //
@@ -79,8 +79,9 @@
 //
 // # Protocol versions
 //
-// [Variants] lists the versions of a protocol. The default version is the last one in
-// the first entry of Families. Follow these rules so that versions can be compared:
+// [Variants] lists the versions of a protocol. [Variants.Over] makes the last version in
+// the first entry of Families the default. Follow these rules so that versions can be
+// compared:
 //
 //   - A comparison changes the protocol but keeps the workload and bounds. Each
 //     constant must therefore declare whether it describes the protocol (OfVariant),

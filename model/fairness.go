@@ -114,8 +114,8 @@ func stepsText(steps []string) string {
 }
 
 // ConditionPrefix returns the beginning of a condition's text that names its kind, such as "weak
-// fairness of ". It returns "" if the text does not come from [Condition.String]. Only mc's own
-// packages need it, to shorten lists of conditions.
+// fairness of ". It returns "" if the text has no such beginning. Only mc's own packages need it,
+// to shorten lists of conditions.
 func ConditionPrefix(condition string) string {
 	for _, demand := range demands {
 		if strings.HasPrefix(condition, demand) {
@@ -215,8 +215,9 @@ type pattern struct {
 }
 
 // Obligations prepares fairness conditions for evaluation on the steps of m. It returns an error if
-// a condition names an action that m lacks or has no predicate that it needs. More than
-// [MaxConditions] conditions are also an error.
+// a condition names an unknown action, has invalid arguments or lacks a predicate that it needs.
+// More than [MaxConditions] conditions are also an error. A condition may name an action that
+// [Model.Without] has removed.
 func (m *Model[S]) Obligations(conditions []Condition[S]) (*CompiledConditions[S], error) {
 	o, err := newConditionTable(unsafe.Pointer(m), unsafe.Pointer(&conditions))
 	return (*CompiledConditions[S])(unsafe.Pointer(o)), err

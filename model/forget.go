@@ -5,8 +5,8 @@ package model
 // that every replica has. The model may compare such numbers, but its behavior must not depend on
 // their absolute values. Set it in Model.Forgets.
 //
-// Without normalization, every increase gives a new state, so no trace returns to an earlier state.
-// Liveness properties then hold only because the search finds no cycle.
+// Without normalization, every increase gives a new state, so no cycle contains an increase. A
+// liveness property can then hold only because the search does not find such a cycle.
 //
 // Unlike symmetry reduction, the normalization must not rename nodes, which makes it sound for
 // liveness properties too. It must follow these rules, which modeltest.Conform checks:

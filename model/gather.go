@@ -20,8 +20,8 @@ type present struct {
 
 // NewGatherer returns a Gatherer that calls sink with batches of up to size successors. One batch
 // may have successors of several states. The successor of actions[i] is [Gatherer.At](i). For
-// speed, the actions have only their Rule set, unless you call [Gatherer.WithArgs]. [NewSteps] is
-// simpler to use.
+// speed, only the Rule of each action is valid, unless you call [Gatherer.WithArgs] with true.
+// [NewSteps] is simpler to use.
 func NewGatherer[S comparable](size int, sink func(actions []Action)) *Gatherer[S] {
 	var s S
 	g := new(Gatherer[S])
@@ -187,7 +187,8 @@ func (o *stepBuffer) gatherRule(m unsafe.Pointer, rule int, s unsafe.Pointer) {
 }
 
 // Successor returns the state to which the action a leads from s, and reports whether a is enabled
-// in s. It is slower than [Model.Expand], and is meant for replaying a trace.
+// in s. It runs the rule even if the rule is Absent. Successor allocates on each call, and is meant
+// for replaying a trace.
 func (m *Model[S]) Successor(s *S, a Action) (after S, enabled bool) {
 	if next := successor(unsafe.Pointer(m), unsafe.Sizeof(after), unsafe.Pointer(s), a); next != nil {
 		return *(*S)(next), true

@@ -9,7 +9,7 @@ import (
 // Unmet returns the entries of needs that the values of the constants do not satisfy.
 // Property.Needs and Constant.Needs hold such conditions. A condition has one of these forms:
 //
-//   - "reads": the constant is on, is above 0, or differs from its first choice.
+//   - "reads": the constant is on, is not 0, or differs from its first choice.
 //   - "recovery=last-leader|balanced": the constant has one of these values.
 //   - "session_expirations>1": the constant is above this number.
 //   - "process_crashes or controlled_shutdowns": at least one of these conditions is true.

@@ -6,7 +6,7 @@ package model
 // Kafka model uses a ReleaseTable, and most models need none.
 type ReleaseTable struct {
 	// Version names the constant that holds the exact release. [Variants.Resolve] sets that
-	// constant for each name in Family.Also.
+	// constant for an alias in Family.Also, if the alias has a Set or its family has Versions.
 	Version string
 
 	// Mode names the constant that holds the mode of operation.

@@ -12,8 +12,8 @@ func DidYouMean(given string, known []string) string {
 	return ""
 }
 
-// Nearest returns the spelling suggestion of [DidYouMean] without its question mark, for a message
-// that continues after the suggestion.
+// Nearest returns `, did you mean "x"`, where x is the entry of known that is closest to given. It
+// returns "" if no entry is close. Unlike [DidYouMean], it adds no question mark.
 func Nearest(given string, known []string) string {
 	best, distance := "", len(given)/2+1
 	for _, k := range known {

@@ -22,8 +22,8 @@ const (
 	// premise was never true.
 	Vacuous Verdict = "vacuous"
 
-	// Inconclusive means that the search stopped before it decided the property, for example at a
-	// limit.
+	// Inconclusive means that the search did not decide the property, for example because it stopped
+	// at a limit. An unreached goal is also inconclusive if the search excluded some states.
 	Inconclusive Verdict = "inconclusive"
 
 	// Reached means that the search found a trace to a goal. Breadth-first search finds a shortest

@@ -28,9 +28,9 @@ type ResolvedVariant struct {
 }
 
 // Resolve returns the protocol version that a name stands for. The name may be that of a version,
-// or an alias from Family.Also. If a family has version numbers, an unlisted number stands for the
-// latest earlier patch release of its branch. A number that is newer than all others stands for the
-// newest version. For any other name, Resolve returns an error.
+// or an alias from Family.Also. If a family has version numbers, an unlisted patch release of a
+// listed branch stands for the latest earlier release of that branch. A number that is newer than
+// all others stands for the newest version. For any other name, Resolve returns an error.
 func (v *Variants) Resolve(name string) (ResolvedVariant, error) {
 	if _, _, ok := v.Find(name); ok {
 		return ResolvedVariant{Name: name}, nil

@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// Members returns the elements of a field that holds a set, such as "{b1, b2}", or the records of a field
-// of the kind [Acknowledged]. It returns nil for any other field. Saved traces store such fields as text.
+// Members returns the records of a field of the kind [Acknowledged]. For a field of the empty kind
+// that holds a set, such as "{b1, b2}", it returns the elements. It returns nil for any other field.
 func (f Field) Members() []string {
 	if f.Kind == Acknowledged {
 		records := strings.FieldsFunc(f.Value, func(r rune) bool { return strings.ContainsRune(", {}[]", r) })

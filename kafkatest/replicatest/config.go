@@ -35,7 +35,8 @@ type Config struct {
 	// another value of MinISR. A run with such an event has no power failure.
 	MinISRChanges int
 
-	// Crashes is the maximum number of process crashes in a run without a power failure.
+	// Crashes is the maximum number of process crashes in a run without a power failure. If
+	// PowerFailures is larger, it is the maximum instead.
 	Crashes int
 
 	// PowerFailures limits the total of power failures and crashes in a run that has a power
@@ -70,7 +71,8 @@ type Config struct {
 
 	// Bounds sets the size of the exhaustive search, which must then finish. The default is one
 	// record and one fault, or two records and no fault with more than three brokers. If the
-	// default needs more than 400,000 states, the search has one record and no fault.
+	// default needs more than 400,000 states of the cluster or 40,000 states of its nodes, the
+	// search has one record and no fault.
 	Bounds Bounds
 
 	// NoExhaustiveSearch turns the exhaustive search off, so that only the traces and the random
@@ -84,7 +86,8 @@ type Bounds struct {
 	Records int
 
 	// Faults is the maximum total of expired sessions, lag timeouts, requested elections, changes
-	// of min ISR, late or lost messages, timeouts, crashes and power failures.
+	// of min ISR, late or lost messages, timeouts, crashes and power failures. A fetch response that
+	// is lost at once does not count. Neither does the expired session of a crashed broker.
 	Faults int
 }
 

@@ -81,7 +81,8 @@ type Event interface{ isEvent() }
 type Produce struct{ Value string }
 
 // Fetch is the event that tells a follower to fetch from its leader, with [Env.Call]. If an earlier
-// call still has no response, that call has timed out.
+// call still has no response, that call has timed out. Any running broker can get the event, even
+// the leader.
 type Fetch struct{}
 
 // Lag is the event that tells a leader that Followers have not caught up for too long, so that it
@@ -163,7 +164,8 @@ func (SetMinISR) isEvent() {}
 // Env is a node's only connection to the rest of the cluster. Call its methods
 // only while [Config.New] or [Node.Handle] runs, and from one goroutine at a time.
 //
-// A message can be any value without functions or channels. The receiver gets a deep copy.
+// A message can be any value of up to 1 MiB without functions or channels. The receiver gets a deep
+// copy. A pointer that implements error is not copied, so that errors.Is works.
 type Env struct {
 	ID      ID  // the ID of this node
 	Brokers int // the number of brokers
@@ -194,8 +196,9 @@ func (e *Env) Reply(message any) {
 	e.outcome.reply = e.store.addMessage(message)
 }
 
-// Publish sets the controller's metadata, which each broker later gets in a [Metadata] event.
-// Publishing an unchanged message has no effect.
+// Publish sets the controller's metadata, which the brokers later get in a [Metadata] event. A
+// broker gets only the latest message, so it can miss one. Publishing an unchanged message has no
+// effect.
 func (e *Env) Publish(message any) {
 	if e.ID != Controller {
 		stop("%v calls Env.Publish, which is only for the controller", e.ID)

@@ -52,8 +52,8 @@ type ExpectedLine struct {
 	// Peek requires the line to match, but leaves it for a later step to consume.
 	Peek bool
 
-	// Soon marks a step whose only effect appears in a later line of the stream. The step then
-	// matches no line, and the search tries it before other steps.
+	// Soon marks a step whose effect appears only in a later line of the stream. This ExpectedLine
+	// then matches no line, and the search tries the step before other steps.
 	Soon bool
 }
 

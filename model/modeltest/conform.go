@@ -25,19 +25,20 @@ type TB interface {
 //
 //   - The state type passes model.CheckPlain, and some initial state satisfies the state
 //     constraint.
-//   - Each action and each property has a unique name, a sentence in Doc, and the functions that it
-//     needs.
+//   - Each action and each property has a unique name and a Doc. Each action, invariant, action
+//     property and goal has the function that it needs.
 //   - Expand depends only on the state and does not modify it. An action with given arguments leads
-//     to only one state. No function of the model panics.
+//     to only one state. No function that Conform calls panics.
 //   - Each step has one argument for each of its rule's Params, and each argument is among the
 //     Values of its Param.
 //   - Model.Widest has every bit that a state has.
-//   - Model.Canonical is idempotent. Actions, properties and the state constraint behave alike in a
-//     state and in its canonical form.
+//   - Model.Canonical is idempotent. Actions, invariants, action properties, goals and the state
+//     constraint behave alike in a state and in its canonical form.
 //   - Model.Forgets is idempotent. The same actions lead from a state and from its normalized form
-//     to states that normalize alike. Properties, fairness conditions, bounds and the state
-//     constraint give the same results for both, and for each step.
-//   - No counter wraps around.
+//     to states that normalize alike. Properties, the conditions in Model.Fairness and the state
+//     constraint give the same results for both, and for each step. So do the bounds, if
+//     Model.Fairness is not empty.
+//   - No counter wraps around. A counter is a number that a rule otherwise changes by one.
 //   - Every step has a description, and every state can be displayed.
 func Conform[S comparable](t TB, m *model.Model[S], limit int) {
 	t.Helper()

@@ -5,8 +5,8 @@
 //
 // [Conform] examines the first states of a model. It reports an action that depends on more than
 // the state, a Model.Widest that is too small, a Model.Canonical that merges states with different
-// behavior, and a counter that overflows. [ConformWalks] does the same on random walks, which reach
-// deeper states.
+// behavior, and a counter that overflows. [ConformWalks] makes the same checks, except that of
+// counters, on random walks, which reach deeper states.
 //
 // [Search] is the simplest search that returns a trace. [Explore] is a simple search that counts
 // states, for comparison with explorer.Check. To check a model's properties in a test, use package

@@ -11,7 +11,8 @@ type Graph[S comparable] struct {
 }
 
 // GraphOf returns the graph of all reachable states of m that satisfy its state constraint. It
-// keeps the whole graph in memory, so use it only in tests with small models.
+// normalizes each state with m.Forgets. It keeps the whole graph in memory, so use it only in tests
+// with small models.
 func GraphOf[S comparable](m *model.Model[S]) *Graph[S] {
 	g, number := &Graph[S]{}, map[S]int{}
 	add := func(s S) int {

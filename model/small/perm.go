@@ -16,7 +16,7 @@ type Perm[E ~uint8] struct {
 }
 
 // Perms returns all permutations of the numbers 0 to n-1, starting with the identity. They leave
-// larger numbers unchanged. Pass the result to [Least]. Perms panics if n exceeds [Widest].
+// the numbers n to 7 unchanged. Pass the result to [Least]. Perms panics if n exceeds [Widest].
 func Perms[E ~uint8](n int) (all []Perm[E]) {
 	if n > Widest {
 		panic(fmt.Sprintf("small: a permutation moves %d numbers at most, not %d", Widest, n))
@@ -36,7 +36,7 @@ func Perms[E ~uint8](n int) (all []Perm[E]) {
 	return all
 }
 
-// Of returns the number to which p maps e.
+// Of returns the number to which p maps e. It panics if e is greater than 7.
 func (p Perm[E]) Of(e E) E { return (e + p.by[e]) % Widest }
 
 // Inverse returns the permutation that undoes p.

@@ -15,6 +15,8 @@ type Room[T comparable] interface {
 // Queue is a first-in, first-out queue with a fixed capacity. For example, small.Queue[Message,
 // [3]Message] holds up to three messages. The zero value is empty. Two queues with the same items
 // are equal, whatever they held before.
+//
+// In a state, T must contain no integer wider than one byte. Otherwise the queue has padding.
 type Queue[T comparable, R Room[T]] struct {
 	items R // behind the last item all is zero
 	n     uint8

@@ -19,7 +19,7 @@ type Set[E ~uint8, W Word] struct{ bits W }
 
 // These types are sets with a fixed range of members.
 type (
-	// Set8 is a [Set] of the numbers 0 to 7. It takes one byte, so it adds no padding to a state.
+	// Set8 is a [Set] of the numbers 0 to 7. It takes one byte.
 	Set8[E ~uint8] = Set[E, uint8]
 
 	// Set16 is a [Set] of the numbers 0 to 15.
