@@ -111,8 +111,9 @@ func (j *Journal) Close() {
 	j.unlock = func() {}
 }
 
-// Remove deletes all records and the journal's directory, and closes the journal. It returns the
-// paths of the deleted records, relative to the run directory.
+// Remove deletes all records, and closes the journal. It also deletes the journal's directory,
+// unless other files remain there. It returns the paths of the deleted records, relative to the run
+// directory.
 func (j *Journal) Remove() (removed []string, err error) {
 	defer j.Close()
 	names, err := runs.OS{}.ReadDir(j.dir)

@@ -50,7 +50,7 @@ type SavedRun struct {
 	Model string
 	// Begun is true if the search has started, but has not yet saved any states.
 	Begun bool
-	// Ended is true if the search has finished, so that resuming it just returns the result.
+	// Ended is true if the search has finished, so that resuming it expands no more states.
 	Ended bool
 	// States is the number of distinct states in the complete levels.
 	States uint64
@@ -59,7 +59,7 @@ type SavedRun struct {
 	// Elapsed is the time for which the search had run when it was saved.
 	Elapsed time.Duration
 	// Sharded is true for a sharded run. The Stand method of [Shards] reports the progress of such
-	// a run.
+	// a run. The fields Begun, Ended, States, Depth and Elapsed are zero for it.
 	Sharded bool
 
 	// BuiltinRelease names the earlier release of mc whose built-in TLA+ files the run checks. It

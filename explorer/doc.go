@@ -44,15 +44,17 @@
 // search that stops early reports only complete levels. A state that several actions
 // reach in one level counts as new for the first of them.
 //
-// The default store keeps complete states and cannot miss one. Stores that keep fingerprints use
-// less memory and report the probability of a missed state. Only timeouts, interrupts and hash
-// collisions can change a result.
+// The default store keeps complete states and cannot miss one, with the exceptions that
+// [StoreExact] lists. Stores that keep fingerprints use less memory and report the probability of a
+// missed state. Timeouts, interrupts, memory limits and hash collisions can make the results of two
+// equal searches differ.
 //
 // Depth-first and guided search can find deep bugs sooner. They visit the same states,
 // but have no levels and may return longer counterexamples.
 //
-// A TLA+ specification is searched in the order that TLC uses with one worker. The search then
-// reports the first violation and the first predecessor, instead of the smallest ones.
+// A breadth-first search of a TLA+ specification follows the order that TLC uses with one worker.
+// The search then reports the first violation and the first predecessor, instead of the smallest
+// ones.
 //
 // # Liveness
 //
@@ -63,16 +65,16 @@
 //
 // # Memory
 //
-// States are stored outside the Go heap and counted before they are allocated, so
-// Options.Memory applies to every search order and store. The process needs about 20 MB
-// more. The default limit depends on the free memory of the machine or container.
+// The search counts the memory of the states that it stores. Options.Memory applies to every search
+// order and store. The process needs about 20 MB more. The default limit depends on the free memory
+// of the machine or container.
 //
 // # Saved and sharded runs
 //
-// A run is a search that keeps its files in a directory, the run directory (Options.Dir). A run
-// moves states to disk when memory is short, and saves checkpoints from which Options.Resume
-// continues it. The manifest is the file that describes the run. [ReadRun] inspects a run, and
-// [Discard] deletes one. [Shards] divides one search among many processes.
+// A run is a search that keeps its files in a directory, the run directory (Options.Dir). With the
+// default store, a run moves states to disk when memory is short, and saves checkpoints from which
+// Options.Resume continues it. The manifest is the file that describes the run. [ReadRun] inspects
+// a run, and [Discard] deletes one. [Shards] divides one search among many processes.
 //
 // docs/internals/engine.md describes the implementation.
 package explorer

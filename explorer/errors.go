@@ -71,8 +71,9 @@ type RunMismatchError = runs.Foreign
 // Err is the cause.
 type StoreFileError = store.NoPlace
 
-// CreateDirError reports that a run directory cannot be created, typically because the path or one
-// of its parents is a regular file.
+// CreateDirError reports that a run directory cannot be created because the path or one of its
+// parents is not a directory. The Init method of [Shards] returns it for any failure to create the
+// directory.
 type CreateDirError struct {
 	// Dir is the requested run directory.
 	Dir string
@@ -164,8 +165,9 @@ func (e *Busy) Error() string {
 	return fmt.Sprintf("another process is using %s; wait for it or give another directory", e.Dir)
 }
 
-// DiskError reports that a search has stopped because it could not read or write its run directory,
-// for example because the disk is full.
+// DiskError reports that a search has stopped because it could not read or write its files, for
+// example because the disk is full. The files are those of the run directory or of a fingerprint
+// store.
 type DiskError struct {
 	// Doing names the operation that failed, such as "saving the run".
 	Doing string

@@ -47,7 +47,8 @@ type RunResult[S comparable] struct {
 	Lasso *model.Lasso[S]
 	// Evidence explains how the cycle satisfies each fairness condition.
 	Evidence []model.Evidence
-	// Shortest is true if no counterexample with an equally short prefix has a shorter cycle.
+	// Shortest is true if the check has shown that no counterexample with an equally short prefix
+	// has a shorter cycle.
 	Shortest bool
 }
 
@@ -81,8 +82,7 @@ type GraphUse struct {
 	Elapsed time.Duration
 }
 
-// PerEdge returns the graph's memory in bytes, including that of its states, divided by the number
-// of edges.
+// PerEdge returns Bytes divided by Edges, or Bytes if the graph has no edges.
 func (u *GraphUse) PerEdge() float64 { return float64(u.Bytes) / float64(max(1, u.Edges)) }
 
 // temporal are the claims about runs to be decided, and what these are made of.

@@ -25,7 +25,7 @@ type Options struct {
 	Check []string
 	// Fairness names the model's fairness assumption under which to check all liveness properties.
 	// Use model.NoFairness to assume nothing. If Fairness is empty, each property uses its own
-	// assumption.
+	// assumption. A TLA+ formula always uses the fairness of its specification.
 	Fairness string
 	// KeepGoing makes the search visit all states even after every property is decided, so that the
 	// counts cover the entire state space. The counterexamples do not change.
@@ -39,7 +39,7 @@ type Options struct {
 	// key of the map supersedes no other. If you resume a run with a different map, the search
 	// checks its saved states again.
 	SupersededBy map[string]string
-	// Continue implies KeepGoing, and also counts all the states or steps that violate each
+	// Continue implies KeepGoing, and also counts all the states or steps that violate each safety
 	// property or satisfy each goal. The counts appear in PropertyResult.Breaks. The
 	// counterexamples do not change.
 	Continue bool
@@ -58,9 +58,9 @@ type Options struct {
 	// where the condition cannot affect the verdict. See [PropertyResult.SkippedFairness].
 	EagerFairness bool
 	// Symmetry turns on symmetry reduction. The search then treats two states as equal if the
-	// model's Canonical function maps them to the same state. For a TLA+ specification, the search
-	// also tests whether the SYMMETRY is sound, and searches again without it if the test fails.
-	// See [Result.Asymmetry].
+	// model's Canonical function maps them to the same state. If the SYMMETRY of a TLA+
+	// specification may be unsound, the search also tests it. If that test fails, a second search
+	// without symmetry may follow. See [Result.Asymmetry].
 	Symmetry bool
 	// OnUnreduced, if set, is called when that second search without symmetry starts. Its argument
 	// is the text of Result.Asymmetry.
@@ -93,7 +93,8 @@ type Options struct {
 	Dir string
 	// Resume continues the run that is saved in Dir, instead of starting a new one.
 	Resume bool
-	// Checkpoint is the time between two checkpoints in Dir. Zero means one minute.
+	// Checkpoint is the time between two checkpoints in Dir. Zero means one minute, or ten times
+	// the duration of the last save if that is longer.
 	Checkpoint time.Duration
 
 	// Result is the path of the result file of a finished sharded run, as [ShardStatus] gives it.
@@ -101,19 +102,21 @@ type Options struct {
 	Result string
 
 	// Identity is any text that identifies the check. The search refuses to resume a run that was
-	// saved with another Identity.
+	// saved with another Identity, unless SameQuestion is set.
 	Identity string
 	// Constants records the values of the model's constants with a saved run. The search refuses to
-	// resume the run if a constant that both runs record has another value.
+	// resume the run if a constant that both runs record has another value, unless SameQuestion is
+	// set.
 	Constants map[string]string
 	// Revision identifies any other input that may affect the model's behavior. If a run was saved
 	// with another Revision or by another executable, the search first recomputes the saved levels.
-	// It refuses to resume the run only if those levels differ.
+	// If those levels differ, the search moves the saved run to a subdirectory, warns, and starts
+	// from the beginning.
 	Revision string
 
 	// SameQuestion declares that the caller has verified that the run in Dir belongs to the same
-	// check. If that run is nevertheless a different search, Resume moves it to a subdirectory and
-	// starts a new search, instead of returning an error.
+	// check. Resume then accepts a run whose model, Identity, Constants or properties differ, and
+	// recomputes its levels as for another Revision.
 	SameQuestion bool
 
 	// Warn, if set, receives warnings about the run directory, such as the lack of file locks.

@@ -61,10 +61,12 @@ type Search struct {
 
 // These constants are the values of Options.Store.
 const (
-	// StoreExact stores complete states, so the search cannot miss a state. It is the default.
+	// StoreExact stores complete states, so the search cannot miss a state. It is the default. The
+	// exception is a TLA+ search that is sharded or outgrows memory, which can use 128-bit
+	// fingerprints instead. Result.Store is then StoreFP128.
 	StoreExact = "exact"
-	// StoreInterned stores complete states, but stores their common parts only once. It needs less
-	// memory than StoreExact, and is slower.
+	// StoreInterned stores complete states, but stores their common parts only once. It can need
+	// less memory than StoreExact, but is slower.
 	StoreInterned = "interned"
 	// StoreFP64 keeps only a 64-bit fingerprint of each state in memory, and writes the states to a
 	// file. A hash collision can make the search miss a state.
@@ -82,7 +84,9 @@ const (
 	// counterexamples can be long.
 	DepthFirst = "depth-first"
 	// Guided first expands the state with the highest heuristic score. The model's Promise function
-	// computes that score, which estimates how close a state is to a violation.
+	// computes that score, which estimates how close a state is to a violation. Without that
+	// function, the score is the number of false conditions in the Parts of the undecided
+	// properties.
 	Guided = "guided"
 )
 

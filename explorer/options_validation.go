@@ -18,7 +18,8 @@ type Problem struct {
 	Value string
 
 	// Why describes the problem as the end of a sentence, such as "must not be negative". The
-	// subject of that sentence is the option With if it is set, and otherwise Option.
+	// subject of that sentence is the option With if it is set, and otherwise Option. Why is empty
+	// if Value is an unknown name.
 	Why string
 	// Works lists valid values for Option, if that option selects from a list.
 	Works []string

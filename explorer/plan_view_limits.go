@@ -15,7 +15,8 @@ import (
 //
 // A VIEW makes a search ignore some variables when it compares states. If a property may depend on
 // an ignored variable, mc runs a second search that adds the variable to the view. A ViewLimit
-// means that this second search stopped at a limit before it could decide the property.
+// means that this second search was not exhaustive. Either it stopped at a limit, or a constraint
+// of the specification excluded some of its states.
 type ViewLimit struct {
 	// View is the name of the VIEW in the configuration.
 	View string
@@ -23,11 +24,14 @@ type ViewLimit struct {
 	Variables []string
 	// IsAdded is true if the property that reads those variables comes from the command line or a
 	// spec, and not from the configuration. The author of the view may not have considered it.
+	// IsAdded is false if the cause is a constraint.
 	IsAdded bool
 
-	// Cause names the limit that stopped the second search, such as "max-states 10000".
+	// Cause names the limit that stopped the second search, such as "max-states 10000". It is "a
+	// bound of the specification" if a constraint excluded states.
 	Cause string
-	// IsRaisable is true if a higher Options.MaxStates would let that search continue.
+	// IsRaisable is true if that search stopped at its limit on states or on memory. A higher
+	// Options.MaxStates raises its limit on states only if IsAdded is also true.
 	IsRaisable bool
 	// IsGoal is true if the property is a reachability goal.
 	IsGoal bool

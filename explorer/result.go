@@ -14,7 +14,8 @@ import (
 type Result[S comparable] struct {
 	// Verdict is the overall verdict, which combines the verdicts of all checked properties.
 	Verdict model.Verdict
-	// Exhaustive is true if the search visited every reachable state of the model.
+	// Exhaustive is true if the search visited every reachable state of the model. States that the
+	// search treats as equal count as one; see Forgets and Options.Symmetry.
 	Exhaustive bool
 	// Properties has the result of each checked property.
 	Properties []PropertyResult[S]
@@ -34,8 +35,7 @@ type Result[S comparable] struct {
 	// Asymmetry explains why the SYMMETRY of a TLA+ specification proved unsound, and suggests a
 	// fix if there is one. It is usually empty.
 	Asymmetry string
-	// Unreduced is true if the search was repeated without that unsound symmetry, and the result
-	// describes the second search.
+	// Unreduced is true if the result describes a search without that unsound symmetry.
 	Unreduced bool
 	// ReducedStates is the number of states of the complete search with the unsound symmetry. It is
 	// set only if a limit stopped the second search.
@@ -51,8 +51,8 @@ type Result[S comparable] struct {
 	// States counts the states that the search found.
 	States States
 	// Forgets says which different states the search treated as equal, because the model has a
-	// Forgets function or a VIEW. The text completes the sentence "states are counted", and is
-	// empty if neither applies.
+	// Forgets function or a VIEW, or because the search used an abstraction of the model. The text
+	// completes the sentence "states are counted", and is empty if none of these applies.
 	Forgets string
 	// Actions counts the steps of each action, in the order of the model's rules.
 	Actions []ActionCount
@@ -87,10 +87,12 @@ type Result[S comparable] struct {
 	// CollisionProbability estimates the probability that the search missed a state because two
 	// states had the same fingerprint. It is 0 if the search compared complete states.
 	CollisionProbability float64
-	// Workers is the number of goroutines that expanded states.
+	// Workers is the number of goroutines that were available to expand states. A small search may
+	// use fewer.
 	Workers int
 	// Beyond is the number of states that the search found in a level that it could not complete,
-	// for example because time or memory ran out. No other count includes these states.
+	// for example because time or memory ran out. It is 0 if MaxDepth or MaxStates stopped the
+	// search. No other count includes these states.
 	Beyond uint64
 	// PackedBytes is the size of one stored state in bytes.
 	PackedBytes int
@@ -108,7 +110,7 @@ type Result[S comparable] struct {
 	// Elapsed is the duration of the search.
 	Elapsed time.Duration
 	// Checkpoint is the directory from which the search can be resumed. It is empty unless the
-	// search stopped early and had a run directory.
+	// search had a run directory, and the search or its liveness check did not finish.
 	Checkpoint string
 	// Files gives the disk space that the search used. It is nil if the search had no run
 	// directory.
@@ -183,7 +185,8 @@ type PropertyResult[S comparable] struct {
 
 	// SkippedFairness is true if the check did not evaluate fairness conditions in states where
 	// they cannot affect the verdict. The check may then have missed an evaluation error in a
-	// condition. Options.EagerFairness prevents that.
+	// condition. Options.EagerFairness prevents that. SkippedFairness is false for a violated or
+	// inconclusive property.
 	SkippedFairness bool
 
 	// ViewLimit is set if the VIEW of a TLA+ specification may hide a trace for the property. It is
@@ -220,16 +223,17 @@ type ViolationCount struct {
 	Of uint64
 	// Steps is true if Found and Of count steps, and false if they count states.
 	Steps bool
-	// Astray is the number of further violations on steps that lead to states outside the state
-	// constraint. Found does not include them.
+	// Astray is the number of further violations in the states and steps that a constraint
+	// excludes. Found does not include them.
 	Astray uint64
 	// Orbits is true if the search used symmetry reduction. Each counted state then stands for all
 	// the states that are symmetric to it, and each step for the steps from those states.
 	Orbits bool
 }
 
-// States gives the size of the state space that a search explored. The counts cover only complete
-// levels, so they do not depend on the number of workers.
+// States gives the size of the state space that a search explored. A breadth-first search counts
+// only complete levels, so its counts do not depend on the number of workers. Any other search, or
+// one with a Result.StrictOrder, counts every state that it has found.
 type States struct {
 	// Distinct is the number of different states.
 	Distinct uint64
@@ -250,7 +254,8 @@ type ActionCount struct {
 	Fired uint64
 	// New is the number of distinct states that the search first reached through this action.
 	New uint64
-	// Absent is true if the model's constants disable the action, so that it can never be taken.
+	// Absent is true if the action is disabled, for example by the model's constants, so that it
+	// can never be taken.
 	Absent bool
 }
 
@@ -280,18 +285,20 @@ type OutDegree struct {
 	Mean float64
 }
 
-// Cut says what a search left unexplored, because a limit stopped it or the state constraint
-// excluded states. The zero value means that neither happened.
+// Cut says what a search left unexplored, because a limit stopped it or a constraint excluded
+// states. The zero value means that neither happened.
 type Cut struct {
-	// Constraint is the number of successors that were outside the model's state constraint.
+	// Constraint is the number of initial states and successors, including duplicates, that a state
+	// constraint or an action constraint excluded.
 	Constraint uint64
-	// Frontier is the number of states that the search found and checked, but did not expand.
+	// Frontier is the number of states that the search found and checked, but did not expand. It
+	// can also be positive if the search ended because every property was decided.
 	Frontier uint64
 	// Reasons lists the limits that stopped the search.
 	Reasons []Reason
 }
 
-// Any reports whether a limit stopped the search, or the state constraint excluded a state.
+// Any reports whether a limit stopped the search, or a constraint excluded a state.
 func (c Cut) Any() bool { return c.Constraint > 0 || len(c.Reasons) > 0 }
 
 // By reports whether a limit of kind k stopped the search.

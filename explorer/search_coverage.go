@@ -8,8 +8,8 @@ import (
 )
 
 // Coverage says which parts of a model a search exercised. Use it to find actions that are never
-// enabled, and properties that hold vacuously. Set Options.Coverage to get it. Like the other
-// counts, it covers only complete levels, and does not depend on the number of workers.
+// enabled, and properties that hold vacuously. Set Options.Coverage to get it. It covers the same
+// part of the search as [States], and does not depend on the number of workers.
 type Coverage struct {
 	// Rules has one entry for each action, in the model's order.
 	Rules []RuleCoverage
@@ -18,7 +18,7 @@ type Coverage struct {
 	Premises []PremiseCoverage
 
 	// Conjuncts has one entry for each conjunct of the actions of a TLA+ specification, in source
-	// order.
+	// order. It omits the actions that are absent.
 	Conjuncts []ConjunctCoverage
 	// ConjunctsOmitted explains why the counts in Conjuncts are missing, or omit some expanded
 	// states. It is empty if they are complete.
@@ -26,7 +26,7 @@ type Coverage struct {
 }
 
 // ConjunctCoverage says how often a search evaluated one conjunct of a TLA+ action, and how often
-// the conjunct was true. A conjunct that is never true explains why its action is never taken.
+// the conjunct was true. A conjunct that is never true can explain why its action is never taken.
 type ConjunctCoverage struct {
 	// Rule is the name of the action.
 	Rule string `json:"action"`
@@ -47,7 +47,7 @@ type ConjunctCoverage struct {
 type RuleCoverage struct {
 	// Rule is the name of the action.
 	Rule string
-	// Absent is true if the model's constants disable the action.
+	// Absent is true if the action is disabled, for example by the model's constants.
 	Absent bool
 	// Enabled is the number of expanded states in which the action has a step.
 	Enabled uint64
@@ -56,12 +56,12 @@ type RuleCoverage struct {
 	Stopped uint64
 
 	// First and Last are the lowest and the highest level of a state from which the action took a
-	// step. They are 0 if the action took no step, or if the search order has no levels.
+	// step. They are 0 if the action took no step, or if Fired is empty.
 	First, Last int
 
 	// Fired and New have one entry for each level. Fired counts the action's steps from the states
 	// of that level. New counts the states of the next level that those steps reached first. Both
-	// are empty if the search order has no levels.
+	// are empty if the search order has no levels, or if Result.StrictOrder is set.
 	Fired, New []uint64
 }
 

@@ -243,8 +243,9 @@ func openSharded(s *search, dir string) *sharded {
 // NewShardsSystem returns this process's handle on a sharded search of m in the shared directory
 // dir. The coordinator and every worker call it with the same model and options.
 //
-// A sharded run is always breadth-first and uses the exact store. Options.Dir and Options.Resume
-// must not be set. A sharded run cannot check liveness properties.
+// A sharded run is always breadth-first, and Options.Store must select the exact store. A sharded
+// run of a TLA+ specification nevertheless identifies states by 128-bit fingerprints. Options.Dir
+// and Options.Resume must not be set. A sharded run cannot check liveness properties.
 func NewShardsSystem(m *transition.System, dir string, opt Options) (Shards, error) {
 	if m.Sequential() && !m.Portable() {
 		return nil, unshardable(m)

@@ -119,8 +119,8 @@ func predicatesOf(p *Property) any {
 // closureOf returns an address that only the copies of the function value f share.
 func closureOf[F any](f F) unsafe.Pointer { return *(*unsafe.Pointer)(unsafe.Pointer(&f)) }
 
-// Abstraction returns the model's abstraction. It returns nil if the model has none, or has been
-// changed since it declared one (see [System.IsShipped]).
+// Abstraction returns the model's abstraction. It returns nil if the model has none with a Rule
+// function, or has been changed since it declared one (see [System.IsShipped]).
 func (sys *System) Abstraction() *Abstraction {
 	if a := sys.declarations(); a != nil && a.Rule != nil {
 		return a

@@ -11,7 +11,7 @@ import (
 
 // CoarseSearch is a value of explorer.Options.Search that searches the smaller model from
 // [System.Coarse] in place of the original. Such a search can show that properties hold, but it
-// yields no counterexample. Either every property holds, or all are inconclusive.
+// yields no counterexample. If the coarse model has a violation, every property is inconclusive.
 //
 // An inconclusive result that names no limit says nothing about the original model. A result
 // without states means that no coarse model applies. The search records a violation in the coarse

@@ -11,8 +11,9 @@ import (
 	"mc/model"
 )
 
-// Of converts a typed Go model to a [System], on which searches run. The System shares the rules
-// and properties of m. Of returns nil if m is nil.
+// Of converts a typed Go model to a [System], on which searches run. The System shares the
+// properties of m. It also shares the rules, unless the type S contains pointers. Of returns nil if
+// m is nil.
 func Of[S comparable](m *model.Model[S]) *System {
 	if m == nil {
 		return nil

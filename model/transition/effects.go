@@ -47,10 +47,10 @@ type Status struct {
 // Effects describes a model whose formulas have side effects or observe the search, as TLCSet and
 // TLCGet do in TLA+. All Systems of such a model share one Effects.
 //
-// A search calls each function of the model once, in a fixed order. A later evaluation, such as one
-// that records a trace, may give another result. Effects therefore remembers the steps and values
-// on which counterexamples depend. The methods that record something do nothing if the receiver is
-// nil.
+// Unless IsLevelConstant is true, a search calls each function of the model once, in a fixed order.
+// A later evaluation, such as one that records a trace, may give another result. Effects therefore
+// remembers the steps and values on which counterexamples depend. The methods that record something
+// do nothing if the receiver is nil.
 type Effects struct {
 	// Reason names one of the model's side effects and its location, for messages.
 	Reason string

@@ -19,7 +19,7 @@ type Failure struct {
 	Successor State
 
 	// Path is the trace to the state in which the evaluation failed. A search sets it, unless the
-	// failure occurred in Init.
+	// failure occurred in Init or the trace cannot be replayed.
 	Path *Path
 
 	// Violated names the properties that the search found violated before the failure.

@@ -6,7 +6,8 @@ package transition
 type InnerActions struct {
 	// Possible lists the inner actions that some step takes.
 	Possible []string
-	// Dead lists the inner actions that no step of the search takes.
+	// Dead lists the inner actions that no step of the search takes. It can also describe an
+	// unnamed disjunct of a rule by its location.
 	Dead []string
 	// Undecided lists the inner actions for which no step was found, although some states were not
 	// examined.
@@ -32,7 +33,8 @@ type FinishedSearch struct {
 	// Depth is the number of levels.
 	Depth int
 
-	// Resumed is true if another process has expanded some of the states.
+	// Resumed is true if the search resumed a saved run, so that another search may have expanded
+	// some of the states.
 	Resumed bool
 
 	// Compiled is true if the search has used the compiled form of the model.
@@ -42,7 +44,7 @@ type FinishedSearch struct {
 	States  uint64
 	Workers int
 	// NewReader returns a reader of the states, for one goroutine. NewReader is nil if the search
-	// has kept only fingerprints.
+	// has kept only fingerprints or its result.
 	NewReader func() StateReader
 
 	// Stop reports whether the examination must end because of a limit or an interrupt. Several

@@ -42,8 +42,8 @@ func (sys *System) SetNext(next NextFunc) {
 // Next returns the next-state function that [System.SetNext] has set, or nil.
 func (sys *System) Next() NextFunc { return sys.next }
 
-// HasNext reports whether the model has a [NextFunc]. If so, expanding one rule costs as much as
-// expanding all rules.
+// HasNext reports whether the model has a [NextFunc]. If so, the Expand function of one rule costs
+// as much as expanding all rules.
 func (sys *System) HasNext() bool { return sys.next != nil }
 
 // Sequential reports whether a breadth-first search of sys must give the same result as a

@@ -164,9 +164,12 @@ const (
 	BadImport Cause = iota + 1
 	// InvariantLevel means that an invariant is not a state predicate.
 	InvariantLevel
-	// TemporalForm means that the specification has a conjunct of the form []P.
+	// TemporalForm means that the specification has a conjunct of the form []P, where P is a state
+	// predicate.
 	TemporalForm
-	// StandardOperator means that an operator of a standard module rejected its operands.
+	// StandardOperator means that an operator of Naturals, Integers, Sequences, FiniteSets or Bags
+	// rejected its operands. In Naturals and Integers, an operand of the wrong type counts only for
+	// a comparison.
 	StandardOperator
 	// Recursion means that a recursion is too deep.
 	Recursion

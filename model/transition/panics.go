@@ -15,8 +15,8 @@ import (
 	"mc/model"
 )
 
-// Error reports a bug in a model's code. Either the code panicked, or a rule produced a successor
-// that does not fit the state type.
+// Error reports a bug in a model's code. The code panicked or modified its input, or a rule
+// produced a successor that does not fit the state type.
 type Error struct {
 	// Model is the name of the model.
 	Model string

@@ -27,13 +27,13 @@ type Effort struct {
 // SearchEnd describes a search that has ended, so that a [Profiler] can look for its bottlenecks.
 type SearchEnd struct {
 	Effort
-	// Stopped is true if a limit or an interrupt ended the search.
+	// Stopped is true if an interrupt, or a limit other than the depth limit, ended the search.
 	Stopped bool
 	// Rules has the rules that the search used.
 	Rules []Rule
 
 	// States is an evenly spaced sample of the visited states, in the original encoding, with the
-	// latest state first. It is empty if the search kept its states in files.
+	// latest state first. It can be empty if the search kept its states in files.
 	States [][]uint64
 	// Depth is the depth that the search reached.
 	Depth int

@@ -34,8 +34,8 @@ type Recoder interface {
 
 // EncodingNotes returns sentences that tell users how a search or simulation of sys encoded its
 // states, and why any part of the model was not compiled. If r is nil, obstacle must say why the
-// search used no Recoder, as a clause that can follow "because". The result is nil for a model that
-// is never compiled.
+// search used no Recoder, as a clause that can follow "because". The result is nil if r is nil and
+// sys has neither NewRecoder nor Uncompiled, as in a Go model.
 func (sys *System) EncodingNotes(r Recoder, obstacle string) []string {
 	switch {
 	case r != nil:

@@ -44,7 +44,8 @@ type RerunStep struct {
 type Reload struct {
 	// Set overrides further constants, by name.
 	Set map[string]string
-	// Check, if not nil, replaces the list of properties to check.
+	// Check, if not nil, replaces the list of properties to check, and removes the earlier
+	// predicates.
 	Check []string
 	// Predicates adds properties that the user has written as expressions.
 	Predicates []Predicate

@@ -26,7 +26,8 @@ type Source struct {
 	Library []string
 	// Files has the modules and the configuration.
 	Files []SourceFile
-	// Stale lists the files whose PlusCal translation does not match their algorithm.
+	// Stale lists the files whose PlusCal translation does not match their algorithm, or could not
+	// be compared with it.
 	Stale []string
 	// Set has the constants that override the configuration, by name.
 	Set map[string]string
@@ -50,8 +51,8 @@ type Source struct {
 	Ambiguity func() *Ambiguity
 	// OtherSide loads the System for the side of that ambiguity that this System does not have.
 	OtherSide func() (*System, error)
-	// Views describes the additional searches that the VIEW needs. It is nil unless a property may
-	// depend on a variable that the VIEW omits.
+	// Views describes the additional searches that the VIEW needs. It is nil unless a property or a
+	// step may depend on a variable that the VIEW omits.
 	Views *Views
 	// Mute stops this worker from printing.
 	Mute func()
@@ -66,7 +67,8 @@ type Source struct {
 	// Unconfigured is true if there is nothing to check: the module has no configuration and no
 	// assertion, and the user has named no property.
 	Unconfigured bool
-	// UsesEnabled reports whether the verdict on a property depends on ENABLED or on a fairness condition.
+	// UsesEnabled reports whether the verdict on a property may depend on ENABLED or on a fairness
+	// condition.
 	UsesEnabled func(property string) bool
 	// Redefine returns a model in which the rules that absent marks are defined as FALSE. That
 	// model has states of its own. The result is nil if skipping those rules has the same effect.
@@ -83,7 +85,8 @@ type Source struct {
 	// Draws is true if a formula that a search evaluates depends on a random operator.
 	Draws bool
 
-	// Postconditions names the formulas that Conclude evaluates.
+	// Postconditions names the POSTCONDITION formulas. Conclude evaluates them and those of
+	// Possible.
 	Postconditions []string
 	// Possible names the predicates of _POSSIBLE, which some state or step must satisfy.
 	Possible []string
@@ -111,8 +114,8 @@ type Source struct {
 	// It abbreviates a value whose text is longer than MaxShown bytes.
 	Variables func(s Ptr) []model.Field
 
-	// Unabbreviated is like Variables, but abbreviates no value. It serves the traces of earlier
-	// releases of mc, which have such values.
+	// Unabbreviated is like Variables, but abbreviates only a value whose text is longer than 64
+	// MiB. It serves stored traces that have values longer than MaxShown.
 	Unabbreviated func(s Ptr) []model.Field
 
 	// Alias, if set, evaluates the configuration's ALIAS. The result is what a trace shows for
@@ -163,7 +166,8 @@ type Source struct {
 	Versions *Versions
 
 	// Sizes returns the values of the named numbers, and the sizes of the named sets, that the
-	// specification's behavior uses. It covers only literal numbers and sets.
+	// specification's behavior uses. It covers only literal numbers and sets, and omits the
+	// constants that the configuration or Set assigns.
 	Sizes func() map[string]int
 	// PropertyDigests returns the hashes of the checked properties and of the named other
 	// properties, by the name of the property.
@@ -210,14 +214,15 @@ type Source struct {
 	// search has taken.
 	InnerActions func(FinishedSearch) InnerActions
 
-	// Excluded returns a clause that names the constraint which excludes s or the step to s, or "" if none does.
-	// For an initial state, before is nil.
+	// Excluded returns a clause that names the constraint which excludes s or the step to s, or ""
+	// if none does. It ignores constraints that have side effects. For an initial state, before is
+	// nil.
 	Excluded func(before, s Ptr) string
 
 	// ForTests returns the data that mc needs to generate tests from the labelled System that owns
 	// this Source.
 	ForTests func() (*TestSource, error)
-	// Whole is like Unabbreviated, but it returns an error if a value is too long even for that.
+	// Whole is like Unabbreviated, but it returns an error instead of abbreviating a value.
 	Whole func(s Ptr) ([]model.Field, error)
 }
 
@@ -236,7 +241,8 @@ func (m *System) WithoutPostconditions() *System {
 // SymmetryDefinition is TLA+ text that mc suggests to a user whose configuration could use a
 // SYMMETRY. The text defines the permutations of some sets of interchangeable model values.
 type SymmetryDefinition struct {
-	// Sets has the names of those sets in the root module.
+	// Sets names the sets of model values that the definition permutes, as the root module names
+	// them.
 	Sets []string
 	// Permutations is the number of permutations.
 	Permutations int
@@ -246,9 +252,9 @@ type SymmetryDefinition struct {
 	Lines []string
 }
 
-// TestSource holds the data that mc needs to generate tests from a TLA+ specification. Its actions
-// are the inner actions. For example, in Next == IF x > 0 THEN A ELSE B, they are A and B, whereas
-// the System's rule is Next.
+// TestSource holds the data that mc needs to generate tests from a TLA+ specification. It labels
+// steps with inner actions. An inner action is a named action inside a rule. For example, Next ==
+// IF x > 0 THEN A ELSE B is one rule with the inner actions A and B.
 type TestSource struct {
 	// Next generates the successors of a state, labelled with inner actions.
 	Next NextFunc
@@ -335,7 +341,8 @@ const DiagramOperator = "TraceDiagram"
 // Longer values are abbreviated.
 const MaxShown = 1 << 20
 
-// MaxDataFile is the size in bytes of the largest data file that a TLA+ model may read.
+// MaxDataFile is the size in bytes of the largest data file that a TLA+ model may read. It also
+// limits the size of a value that the model serializes, for example as JSON.
 const MaxDataFile = 256 << 20
 
 // SourceFile is one input file of a TLA+ model: a module, the configuration, or a data file that
@@ -350,7 +357,8 @@ type SourceFile struct {
 }
 
 // LintFinding is a likely mistake in a TLA+ specification that hides steps or a violation from a
-// search. Exactly one of the fields Variable, Property and Summary is set.
+// search. It can also report a looser rule that applies to a run because an earlier release of mc
+// saved that run. Exactly one of the fields Variable, Property and Summary is set.
 type LintFinding struct {
 	// Variable names a variable that an action both assigns and declares UNCHANGED, which discards
 	// the action's steps.
@@ -360,7 +368,7 @@ type LintFinding struct {
 	Property string
 	// Summary describes any other kind of mistake.
 	Summary string
-	// File and Line locate the mistake.
+	// File and Line locate the mistake. They are not set for a looser rule of a saved run.
 	File string
 	Line int
 	// Message is the warning for the user.

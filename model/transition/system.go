@@ -370,7 +370,8 @@ func (sys *System) FairnessOf(p *Property, name string) (*Fairness, bool) {
 	return asModel(sys).FairnessOf(p, name)
 }
 
-// FairnessNames returns the names of the model's fairness assumptions.
+// FairnessNames returns the names of the model's fairness assumptions, followed by
+// model.NoFairness.
 func (sys *System) FairnessNames() []string { return asModel(sys).FairnessNames() }
 
 // Obligations prepares fairness conditions for fast evaluation on states and steps. It returns an

@@ -48,7 +48,8 @@ type ModuleCache interface {
 	Hold()
 	// Release frees the specification, unless another load could give other results.
 	Release()
-	// Discard frees the specification in any case. Later callers may describe it, but must not search it.
+	// Discard frees the specification, unless another load could not read its data again. Later
+	// callers may describe it, but must not search it.
 	Discard()
 }
 

@@ -2,7 +2,7 @@ package transition
 
 import "mc/model"
 
-// UserFamily is the value of Property.Family for a property that the user has added to a model.
+// UserFamily is the value of Property.Family for a property that the user has added to a Go model.
 // Such a property is either a predicate that was given as text, or an invariant that a Go test
 // adds.
 const UserFamily = "asked"

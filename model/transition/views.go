@@ -61,8 +61,8 @@ func (sys *System) HasExtendedView() bool {
 	return sys.HasFurtherViews() && sys.Source.Views.IsExtended
 }
 
-// HasFurtherViews reports whether a check of sys needs additional searches, because a property may
-// depend on a variable that the VIEW omits. See [Views].
+// HasFurtherViews reports whether a check of sys needs additional searches, because a property or a
+// step may depend on a variable that the VIEW omits. See [Views].
 func (sys *System) HasFurtherViews() bool {
 	hasView := sys != nil && sys.Key != nil && sys.Source != nil
 	return hasView && sys.Source.Views != nil
