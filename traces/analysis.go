@@ -9,8 +9,8 @@ import (
 // computes it from the logs in the trace's views, so it works for any model whose views have logs.
 // It is empty for other models.
 type Analysis struct {
-	// Losses lists the committed records that a step removes from a replica's log, each record
-	// once. If no step removes any, Losses equals Missing.
+	// Losses lists the committed records that a step removes from a replica's log, and that the
+	// replica still lacks at the end. If there are none, Losses equals Missing.
 	Losses []Loss
 
 	cuts []Loss // every step at which a replica cuts committed records for good
@@ -49,7 +49,7 @@ type Moment struct {
 // The values of [Moment.What].
 const (
 	// MomentCommitted means that the records are below a high watermark for the first time.
-	// Moment.Lane is the replica with that high watermark.
+	// Moment.Lane is the replica with that high watermark, or "a leader" if the view shows none.
 	MomentCommitted = "committed"
 
 	// MomentAcked means that the producer has received an acknowledgment of the records.

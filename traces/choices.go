@@ -17,9 +17,10 @@ type Choice struct {
 	Breaks bool // the step violates the trace's safety property, or reaches its goal
 }
 
-// ChoicesSystem lists the actions that sys enables after step i of f, each once and in the model's
-// order. The argument r must be the result of [ReplaySystem] for sys and f. A panic in the model is
-// returned as an error.
+// ChoicesSystem lists the actions that sys enables after step i of f, in the model's order.
+// Consecutive outcomes of one action share a Choice, which describes the first of them. The
+// argument r must be the result of [ReplaySystem] for sys and f. A panic in the model is returned
+// as an error.
 func ChoicesSystem(sys *transition.System, r *Replayed[transition.State], f *File, i int) ([]Choice, error) {
 	m := newExecutor(sys)
 	return execute(m, func() ([]Choice, error) { return choices(m, &r.Path, f, i), nil })

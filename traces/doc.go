@@ -21,8 +21,8 @@
 //
 // Steps are numbered from 1, and state i is the state after step i. State 0 is the initial state.
 // A view (model.View) is a state as the model displays it. It has one lane for each participant,
-// such as a broker or the controller. A witness is the text in which a property describes its
-// violation.
+// such as a broker or the controller. The variables of a TLA+ state share one lane. A witness is
+// the text in which a property describes its violation.
 //
 // A function whose name ends in System takes a transition.System instead of a model.Model.
 // A System is a model without a Go type for its state, such as a loaded TLA+ specification.

@@ -23,9 +23,12 @@ type Loss struct {
 	// committed, or 0 if the replica never had them.
 	Early int
 
-	From    string       // the replica that lacks the records
-	Also    []Truncation // later removals of the same records from other replicas
-	Holders []string     // the replicas that have the records at the end, even if stopped
+	From string       // the replica that lacks the records
+	Also []Truncation // later removals of the same records from other replicas
+
+	// Holders lists the replicas that have the first record at the end. The name of a stopped
+	// replica is followed by its role in parentheses.
+	Holders []string
 }
 
 // Truncation is an element of [Loss.Also]: a step that removes the lost records from a further

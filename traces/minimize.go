@@ -17,7 +17,8 @@ import (
 // MinimizeOptions limits the work of [Minimize]. The zero value is valid.
 //
 // Minimize first removes and reorders steps, and then searches the model for a simpler trace. If
-// that search reaches a limit, Minimize returns the best trace that it has found so far.
+// that search reaches a limit, Minimize returns the best trace that it has found so far. At the
+// memory limit, it may return the original trace instead.
 type MinimizeOptions struct {
 	// States is the maximum number of states in the search. Zero means 200,000.
 	States int
@@ -29,7 +30,7 @@ type MinimizeOptions struct {
 	Context context.Context
 }
 
-// StopReason says why [Minimize] did not consider every trace, or that it did.
+// StopReason says whether [Minimize] finished and, if not, what stopped it.
 type StopReason uint8
 
 // The values of [Minimized.Short].
@@ -38,7 +39,7 @@ const (
 	StateLimit                      // the search reached MinimizeOptions.States
 	MemoryLimit                     // the minimization reached its memory limit
 	TimeLimit                       // a time limit or an interrupt stopped the minimization
-	PathDependent                   // the model reads its own history, so no step can be removed
+	PathDependent                   // the specification reads a state's depth or predecessors, as TLCGet("level") does
 )
 
 // String returns the reason in English, such as "minimization ran out of memory".
@@ -81,9 +82,9 @@ func (c traceCost) compare(d traceCost) int {
 // counterexample path. It prefers the fewest steps, then the fewest participants, faults and
 // records, and then the model's order of actions.
 //
-// Minimize replays the result to verify that it is a trace of m and violates the property. The
-// result is never worse than path. It is an error if path does not end in a violation of the
-// property.
+// The result has the same initial state as path, and is never worse than path. Minimize verifies a
+// changed trace by taking its steps again. It is an error if path neither ends in a violation of
+// the property nor reaches its goal. A result that is [PathDependent] is path itself, unchecked.
 func Minimize[S comparable](m *model.Model[S], property string, path *model.Path[S],
 	opt MinimizeOptions) (*Minimized[S], error) {
 	out, err := MinimizeSystem(transition.Of(m), property, transition.PathOf(path), opt)

@@ -100,8 +100,8 @@ func whichState(i int) string {
 
 // Diagram returns the form of f that reports draw. For a TLA+ trace whose module defines the
 // operator TraceDiagram, that is a copy whose views show replicas and logs instead of variables.
-// For a saved trace of a Go model with logs, it is a copy with the current model's views and
-// titles.
+// An ALIAS in the configuration disables that operator. For a saved trace of a Go model with logs,
+// it is a copy with the current model's views and titles, if those have changed.
 //
 // In all other cases Diagram returns f itself, with an error if the operator could not be
 // evaluated. A trace that was read from a file has a diagram only after a replay.

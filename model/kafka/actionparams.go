@@ -40,9 +40,10 @@ func (d draft) counterpart(other string) draft {
 	return d
 }
 
-// Elected is the name of an extra, last parameter that each action that can elect a leader has with
-// the constant next_leader=any. The argument is the [Node] that the step elects, or [Nobody] if the
-// step holds no election.
+// Elected is the name of an extra, last parameter of the actions in which the controller can choose
+// a leader, such as Fence and Restart. It exists only with the constant next_leader=any. The
+// argument is the [Node] that the step elects, or [Nobody] if the step holds no election. The
+// actions Elect and Depose lack it, because their own argument is the new leader.
 const Elected = "elected"
 
 // elects marks an action that can elect a leader.

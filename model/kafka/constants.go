@@ -15,8 +15,8 @@ var Generations = catalog.Generations
 // those constants. [Variants] also has the other releases.
 var Releases = catalog.Releases
 
-// Variants describes every value of the constant "generation": the protocol versions and all Kafka
-// releases. Use it to resolve a name such as "kip-101" or "3.9".
+// Variants describes every value of the constant "generation": the protocol versions, and the Kafka
+// releases from 0.10.2 on. Use it to resolve a name such as "kip-101" or "3.9".
 var Variants = catalog.Variants
 
 // History lists Kafka's bugs and older designs that the model reproduces, each with the releases
@@ -138,7 +138,8 @@ const (
 // whether a search renumbers growing counters to keep the state space finite. With the third value,
 // it renumbers only partition epochs.
 const (
-	// NumbersKept means that the search renumbers nothing.
+	// NumbersKept means that this constant renumbers nothing. The constant state_reduction can
+	// still make a search renumber partition epochs.
 	NumbersKept = protocol.KeepNumbers
 
 	// Sliding means that the search renumbers partition epochs, and also drops the oldest records

@@ -13,7 +13,7 @@ import (
 // evaluate the same conditions as the model's actions. In those methods, an int parameter is a
 // broker's index in State.Brokers.
 //
-// The exported fields hold the values of the constants, and must not be changed. The main ones are:
+// The exported fields are derived from the constants, and must not be changed. The main ones are:
 //
 //	Generation  string  the name of the protocol version or release
 //	Brokers     int     the number of brokers
@@ -65,7 +65,8 @@ func (p *Protocol) ControllerMinIsr(c *Controller) int { return p.impl().Control
 func (p *Protocol) KnownMinIsr(leader *Broker) int { return p.impl().LeaderMinIsr(leader) }
 
 // MaximalIsr returns a leader's confirmed ISR plus any follower that the leader has asked to add
-// (KIP-497). The leader's high watermark waits for every member of this set.
+// (KIP-497). The leader's high watermark waits for every member of this set. With the injected bug
+// in the field ShrinkEagerly, the set lacks the followers that the leader has asked to remove.
 func (p *Protocol) MaximalIsr(leader *Broker) Set { return p.impl().MaximalIsr(leader) }
 
 // CanRaiseHW returns the high watermark that leader l would compute now, and whether that is above
@@ -202,18 +203,18 @@ func (p *Protocol) Transactional() bool { return p.impl().Tracks().Transactions 
 // offset.
 func (p *Protocol) TracksReads() bool { return p.impl().Bounds().Reads.Enabled() }
 
-// LoadsUnseen reports whether a broker can load damaged files without detecting the damage, because
-// it skips log recovery. That needs the constant torn_writes or power_failures_during_load.
+// LoadsUnseen reports whether the constant torn_writes or power_failures_during_load is enabled.
+// Those faults leave damaged files, which a broker does not detect if it skips log recovery.
 func (p *Protocol) LoadsUnseen() bool {
 	return p.TornWrites || p.impl().Bounds().PowerFailuresDuringLoad.Enabled()
 }
 
-// LossyCrashes returns the maximum number of power failures in a trace, which is the constant
-// power_failures.
+// LossyCrashes returns the constant power_failures, which limits the power failures of running
+// brokers in a trace. It does not include power_failures_during_load.
 func (p *Protocol) LossyCrashes() int { return int(p.impl().Bounds().PowerFailures.Limit) }
 
-// LosesStoredRecords reports whether the bounds allow a power failure or a disk replacement, in
-// which a broker loses records that it has stored.
+// LosesStoredRecords reports whether power_failures or disk_replacements allows a fault in which a
+// broker loses records that it has stored. It ignores power_failures_during_load.
 func (p *Protocol) LosesStoredRecords() bool {
 	b := p.impl().Bounds()
 	return b.PowerFailures.Enabled() || b.DiskReplacements.Enabled()

@@ -12,7 +12,8 @@ import (
 //	Brokers    [MaxBrokers]Broker  by index; only the first Protocol.Brokers elements are in use
 //	Ghosts     Ghosts              past events, such as commits and acknowledgments
 //	Used       Used                the number of faults and other bounded events so far
-//	Alter      Alter               an AlterPartition request whose sender has stopped
+//	Alter      Alter               an AlterPartition request whose sender has stopped;
+//	                               with alter_requests=one, the request of any broker
 //	Published  [16]News            superseded metadata by partition epoch, with metadata=any-newer
 //	Outlived   [Capacity]Wait      at index i, record i+1's request that waits on a former leader
 //	Reader     Reader              the polling consumer
@@ -48,7 +49,7 @@ type Controller = protocol.Controller
 
 // Broker is one replica of the partition, and what its broker believes about the partition. Those
 // beliefs can be out of date, so two brokers can both act as leader. Fields that the broker's role
-// does not use are zero.
+// does not use are zero, except that Request and Response can outlast a change of role.
 //
 // Every replica has these fields:
 //
@@ -126,7 +127,7 @@ type Log = protocol.Log
 type Record = protocol.Record
 
 // Value is the ID of a record, which stands for the record's payload. The nth record that is
-// produced has ID n, and prints as "r1", "r2" and so on.
+// produced has ID n, and prints as "r1", "r2" and so on. Transaction markers count as records.
 type Value = protocol.RecordID
 
 // Values is a set of record IDs, in which bit n stands for ID n. Its method Has(v) reports whether
@@ -137,7 +138,9 @@ type Values = protocol.RecordSet
 // watermark of 2 covers the records at offsets 0 and 1.
 type Offset = protocol.Offset
 
-// Epoch is a leader epoch: a number that starts at 0 and increases with every change of leader.
+// Epoch is a leader epoch: a number that starts at 0 and increases with every change of leader. It
+// also increases with some changes of the ISR or the assignment. A deposed controller's write can
+// repeat or lower the controller's epoch (KAFKA-6082).
 type Epoch = protocol.LeaderEpoch
 
 // PartitionEpoch is the version of the partition's metadata. It increases with every change of the
@@ -146,7 +149,8 @@ type Epoch = protocol.LeaderEpoch
 type PartitionEpoch = protocol.PartitionEpoch
 
 // Incarnation is a broker epoch: a number that increases each time a broker registers with the
-// controller. It distinguishes a restarted broker from its earlier process.
+// controller. It distinguishes a restarted broker from its earlier process. It stays 0 if leaders
+// write the ISR to ZooKeeper.
 type Incarnation = protocol.BrokerEpoch
 
 // Node is a broker's ID: 1 is b1, 2 is b2, and 0 is [Nobody]. Its method Index returns the broker's
@@ -205,7 +209,8 @@ type ChangeKind = protocol.IsrChangeKind
 
 // Alter is an AlterPartition request, with which a leader asks the controller to change the ISR
 // (KIP-497). Once the controller has handled the request, the same value holds the response.
-// [Protocol.Request] returns a broker's request. The fields are:
+// A response can have zero in Version, Isr, Sender and Incarnations. [Protocol.Request] returns a
+// broker's request. The fields are:
 //
 //	Progress      Stage                  where the request or the response is now
 //	From          Node                   the sender; Nobody while stored in Broker.Request
@@ -269,7 +274,7 @@ type Directory = protocol.LogDirState
 //	Isr     Set    the ISR to write
 type Decided = protocol.PendingElection
 
-// Wait is an acks=all Produce request that still waits on a broker that is no longer leader
+// Wait is an acks=all Produce request that still waits on a broker that has lost leadership
 // (KAFKA-2960). Its method At returns that broker, and End returns the offset that the broker's
 // high watermark must reach. The zero Wait stands for no request.
 type Wait = protocol.DelayedProduce
@@ -297,7 +302,7 @@ type Tier = protocol.RemoteLog
 // properties to read, and the modeled protocol never reads them. For example, compare Committed
 // with a leader's log to detect a lost record. The fields are:
 //
-//	Committed       Log     every record that has been below a leader's high watermark
+//	Committed       Log     the first record committed at each offset; see CommitByAnyLeader
 //	Conflict        bool    two leaders committed different records at one offset
 //	Deleted         Offset  the highest log start offset of any leader; records below it
 //	                        do not count as lost

@@ -14,7 +14,7 @@ import (
 // Slide writes one 16:9 SVG image.
 type Slide func(io.Writer) error
 
-// Deck returns a talk about a trace: its question, a key, the steps, the fix and the conclusion.
+// Deck returns a talk about a trace: its question, a key, the steps, any fix and the conclusion.
 // If o.Steps is set, it returns only the slides of those steps. [WriteViewer] writes a page that presents the slides.
 func Deck(f *traces.File, o Options) []Slide {
 	t := newTalk(f, o)

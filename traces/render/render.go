@@ -21,7 +21,7 @@ import (
 // "cluster", which needs Driver. A format ignores the fields that it cannot show.
 type Options struct {
 	// Comparison, if set, shows the same steps on a second model beside the trace. It applies to
-	// the formats that have [Format.Beside].
+	// a deck and to the formats that have [Format.Beside]. The format "dot" draws it as a branch.
 	Comparison *traces.Comparison
 
 	Replay string       // a command that replays the trace, for the output to mention; may be empty
@@ -65,7 +65,8 @@ type Options struct {
 	// Steps, if set, selects the steps that the format svg draws. A single step becomes a 16:9 slide.
 	Steps *stateview.Range
 
-	// Background introduces the trace in a deck and in the format html. Each of its fields may be empty.
+	// Background introduces the trace in a deck. The format html uses only its Subject. Each of its
+	// fields may be empty.
 	Background Background
 
 	frame func(i int) *traces.Frame // of the original file, because a rewritten one may lack states

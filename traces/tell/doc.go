@@ -2,7 +2,7 @@
 //
 //	err := tell.Brief(os.Stdout, f, tell.Options{Unicode: true})
 //
-// [Brief] prints the summary that mc check shows, and [Text] prints every step in detail.
+// [Brief] prints the summary that mc check shows, and [Text] prints the steps in detail.
 // [Comparison] prints the result of traces.Compare. [Summary] returns the main facts as
 // sentences, for callers with their own layout.
 //

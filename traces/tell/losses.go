@@ -8,8 +8,8 @@ import (
 )
 
 // Losses returns one paragraph for each group of committed records that a replica loses in f. The
-// paragraph says when the records were committed, when the replica lost them, and which replicas
-// still have them. The result is nil if the trace loses no records.
+// paragraph says when the records were committed, when the replica lost them or that it never had
+// them, and which replicas still have them. The result is nil if [traces.Analysis.Losses] is empty.
 func Losses(f *traces.File) (out []string) {
 	f = drawn(f)
 	for _, l := range f.Analysis().Losses {

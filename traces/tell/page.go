@@ -12,9 +12,8 @@ import (
 )
 
 // Page lays out the explanation of a result as a page of text, which the caller can extend and
-// print. With o.Short, the trace appears as a table of steps and states. Otherwise each step has
-// its changes and a diagram of the logs. Page is meant for mc's own reports; other programs use
-// [Brief] and [Text].
+// print. With o.Short, the trace appears as a table of steps and states. Otherwise the steps appear
+// in detail, as in [Text]. Page is meant for mc's own reports; other programs use [Brief] and Text.
 func Page(x *explanation.Explanation, o Options) *page.Page {
 	p := x.Summary
 	if table := x.Beside; table != nil {
@@ -41,8 +40,9 @@ func Page(x *explanation.Explanation, o Options) *page.Page {
 	return &p
 }
 
-// Text prints f in full: the verdict and its explanation, and then each step with its changes and a
-// diagram of the logs.
+// Text prints the long form of f: the verdict and its explanation, and then the steps with their
+// changes. A step that changes a replica's role, log or high watermark has a diagram of the logs.
+// Text collapses the unimportant steps of a long trace; see [Options.Unfolded].
 func Text(w io.Writer, f *traces.File, o Options) error {
 	x := explanation.Of(explanation.Run{Trace: f, Script: o.Script})
 	if all := Settings(f); all != "" {

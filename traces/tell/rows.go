@@ -12,9 +12,9 @@ import (
 // such as "role" or "HW". Was is the value before the step, and Is is the value after it.
 type Row struct{ Name, Was, Is string }
 
-// Rows returns a row for each value that a lane (one participant in a view) shows, whether or not
-// the value has changed. The arguments are the lane before and after a step. The role, the log, the
-// high watermark and the log end offset come first, and then the lane's fields.
+// Rows returns a row for each value that a lane (one participant in a view) shows after a step,
+// whether or not the value has changed. The arguments are the lane before and after the step. The
+// role, the log, the high watermark and the log end offset come first, and then the lane's fields.
 func Rows(was, is model.Lane) (rows []Row) {
 	add := func(name string, value func(l model.Lane) string) {
 		rows = append(rows, Row{name, value(was), value(is)})

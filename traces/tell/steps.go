@@ -34,7 +34,7 @@ func Pair(c *traces.Comparison, i int, o Options) string {
 }
 
 // State returns every value in the view after step i of f, one per line. For a TLA+ trace, those
-// are the variables.
+// are the variables, or the fields of the ALIAS.
 func State(f *traces.File, i int, o Options) string {
 	t := newTeller(f, o)
 	if f.Source != nil {

@@ -44,7 +44,7 @@ type Options struct {
 	Script *traces.File
 
 	// Watched, if set, adds a column to the table of steps for each expression that the user
-	// watches.
+	// watches. If that table is absent or has no room, the columns get a table of their own.
 	Watched *explanation.Watched
 }
 
