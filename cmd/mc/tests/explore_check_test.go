@@ -153,3 +153,28 @@ func TestPageAgreesWithRandomChecks(t *testing.T) {
 		wantSearchesAgree(t, flags)
 	})
 }
+
+// seekLoss presses "Find data loss" in the initial state of a page.
+func seekLoss(t *testing.T, flags string) (web.Place, web.Sought) {
+	page, stop := startExplorerProcess(t, strings.Fields(flags))
+	defer stop()
+	place := askProcess[web.Home](t, page, web.Question{Op: web.AskHome}).Open.Place
+	impacts := askProcess[web.Setting](t, page, web.Question{Op: web.AskPlace, Place: place, Brief: true}).Lost
+	return place, askProcess[web.Sought](t, page, web.Question{Op: web.AskSeek, Place: place, Impacts: impacts})
+}
+
+func TestStoppedSearchForLossIsInconclusive(t *testing.T) {
+	testtier.Long(t)
+	_, got := seekLoss(t, "--mode elr --crashes 1 --power-failures 1 --memory 1MiB")
+	if got.Found || got.Whole || !strings.HasPrefix(got.Says, "Inconclusive") {
+		t.Errorf("got %+v", got)
+	}
+}
+
+func TestLossBeyondTheBoundsKeepsTheSpec(t *testing.T) {
+	testtier.Long(t)
+	start, got := seekLoss(t, "--release 0.10.2 --replicas 2 --records 1 --crashes 0")
+	if !got.Found || got.Place == nil || start.Spec == "" || got.Place.Spec != start.Spec {
+		t.Errorf("the search from %+v ends at %+v: %s", start, got.Place, got.Says)
+	}
+}

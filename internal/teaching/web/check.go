@@ -68,17 +68,28 @@ func (e *Engine) check(ctx context.Context, p *place, q Question, progress func(
 // constants if the trace needs them, because a check also searches beyond its bounds.
 func (e *Engine) openResult(p *place, f *traces.File) (*Opening, error) {
 	o, err := p.opening(f)
-	if err != nil && p.isModule() {
-		if p, err = e.at(p.place.with(f.Source.Set)); err == nil {
-			o, err = p.opening(f)
-		}
-	} else if err != nil {
+	switch {
+	case err == nil:
+	case p.isModule():
+		o, err = e.openAt(p.place.with(f.Source.Set), f)
+	case p.place.Spec != "": // The spec keeps its properties.
+		o, err = e.openAt(p.place.with(p.differences(f.Constants)), f)
+	}
+	if err != nil && !p.isModule() {
 		o, err = e.openSteps(f)
 	}
 	if err != nil {
 		return nil, err
 	}
 	return o, e.addProperty(o, f)
+}
+
+func (e *Engine) openAt(at Place, f *traces.File) (*Opening, error) {
+	p, err := e.at(at)
+	if err != nil {
+		return nil, err
+	}
+	return p.opening(f)
 }
 
 // addProperty completes the opening of a trace with its property, and with its cycle if it has one.

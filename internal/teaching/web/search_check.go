@@ -42,8 +42,13 @@ func (e *Engine) seekByCheck(ctx context.Context, p *place, t load.Target, names
 	s := &Sought{Steps: []string{}, States: out.States.Distinct, Depth: out.States.Depth, Seconds: out.Run.Seconds}
 	found := shortestResult(out.Properties)
 	if found == nil {
+		isOpen := func(p report.Property) bool { return p.Verdict == model.Inconclusive }
+		s.Whole = len(out.Cut.Reasons) == 0 && !slices.ContainsFunc(out.Properties, isOpen)
+		if !s.Whole {
+			s.Says = s.sentence(names, p.outcome(names[0]), "")
+			return s, nil
+		}
 		summary := check.Explain(t, r).Summary
-		s.Whole = !slices.ContainsFunc(out.Properties, func(p report.Property) bool { return p.Verdict == model.Inconclusive })
 		s.Says = fmt.Sprintf("mc check finds no trace in which %s is %s.", anyOfProperties(names), p.outcome(names[0]))
 		for _, text := range append([]string{summary.Answer}, summary.Caveats()...) {
 			s.Says += " " + view.Sentence(text)
@@ -82,10 +87,17 @@ func shortestResult(properties []report.Property) *report.Property {
 
 // otherConstantsNote names the constants that another place of the same model has changed, in a sentence with a leading space.
 func (p *place) otherConstantsNote(other *place) string {
-	own, theirs := modes.Values(p.entry, p.spec.Constants()), modes.Values(other.entry, other.spec.Constants())
-	maps.DeleteFunc(theirs, func(name, value string) bool { return own[name] == value || p.entry.Profile(nil).IsTuning(name) })
+	theirs := p.differences(other.spec.Constants())
+	maps.DeleteFunc(theirs, func(name, _ string) bool { return p.entry.Profile(nil).IsTuning(name) })
 	if len(theirs) == 0 {
 		return ""
 	}
 	return " mc check found this trace with " + english.List(Change{Set: theirs}.assignments(), "and") + "."
+}
+
+// differences returns the values that other constants of the same model give differently.
+func (p *place) differences(constants map[string]string) map[string]string {
+	own, theirs := modes.Values(p.entry, p.spec.Constants()), modes.Values(p.entry, constants)
+	maps.DeleteFunc(theirs, func(name, value string) bool { return own[name] == value })
+	return theirs
 }

@@ -51,7 +51,12 @@ export function lessonScreen(app) {
         loaded.set(state.lesson, lesson);
         const pages = pagesOf(app, state, lesson);
         const at = indexOfPage(pages, state);
+        // The summary appears before the grades, because their engine may never arrive.
+        const isSummary = pages[at].showsSolutions && !pages[at].exercise;
+        const isPreliminary = isSummary && mine === turn && hasUngradedSolution(lesson);
+        if (isPreliminary) draw(state, lesson, pages, at);
         if (pages[at].showsSolutions) await regradeSolutions(app, lesson);
+        if (isPreliminary && mine === turn) close();
         if (mine === turn) draw(state, lesson, pages, at);
       } catch (e) {
         if (mine !== turn) return;
@@ -82,6 +87,10 @@ export function lessonScreen(app) {
 function indexOfPage(pages, state) {
   const named = pages.findIndex((p) => p.number === (state.page || 0));
   return named < 0 ? pages.length - 1 : named;
+}
+
+function hasUngradedSolution(lesson) {
+  return (lesson.exercises || []).some((exercise) => storedSolution(exercise) && !solutionTo(exercise));
 }
 
 // regradeSolutions grades the stored solutions of a lesson once. It may load the engine, so only a page that shows them waits for it.
