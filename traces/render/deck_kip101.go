@@ -49,7 +49,7 @@ func laggingFollowers(picture *stateview.Picture) string {
 // withStaleWatermark adds a scene if the cause is a follower's truncation to its high watermark.
 // The scene follows the step after which that high watermark stays stale.
 func (t *talk) withStaleWatermark(scenes []*scene) []*scene {
-	step, pictures := t.trace.Cause.Step, t.pictures[0]
+	step, pictures := t.cause.Step, t.pictures[0]
 	name := cause.TruncatesToHW(t.trace.File, step)
 	if name == "" {
 		return scenes
@@ -93,7 +93,7 @@ func isStaleAt(node stateview.Node, hw int) bool {
 // The shortest counterexample usually ends before the lookup, so the scene derives it from the logs at the cause.
 func (t *talk) lookupScene() *scene {
 	hasLookup := strings.Contains(t.Design, lookupRef) || t.Fix != nil && t.Fix.Ref == lookupRef
-	f, step := t.trace.File, t.trace.Cause.Step
+	f, step := t.trace.File, t.cause.Step
 	if !t.showsFix() || !hasLookup || step == 0 {
 		return nil
 	}

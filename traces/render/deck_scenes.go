@@ -3,6 +3,7 @@ package render
 // This file describes the steps of a trace or a comparison as scenes.
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -11,6 +12,7 @@ import (
 	"mc/model/view/stateview"
 	"mc/traces"
 	"mc/traces/explanation"
+	"mc/traces/explanation/cause"
 	"mc/traces/explanation/contrast"
 	"mc/traces/explanation/storyboard"
 )
@@ -20,6 +22,7 @@ type sequence struct {
 	trace      *explanation.Trace      // of the first run
 	comparison *explanation.Comparison // nil for a single run
 	runs       *traces.Comparison      // the compared runs, which may continue after the trace
+	cause      cause.Cause             // of the violation that the deck judges
 
 	painter  stateview.Painter
 	headings []string               // by run
@@ -28,6 +31,7 @@ type sequence struct {
 
 func newSequence(f *traces.File, heading string) *sequence {
 	q := &sequence{trace: explanation.OfTrace(f), headings: []string{heading}}
+	q.cause = q.trace.Cause
 	q.painter = stateview.Painter{Show: relevantFields(q.trace, nil), Brief: true}
 	q.add(storyboard.Of(f, q.painter))
 	return q
@@ -36,6 +40,9 @@ func newSequence(f *traces.File, heading string) *sequence {
 // newComparedSequence returns the sequence of runs, which begin with those that x explains.
 func newComparedSequence(x *explanation.Comparison, runs *traces.Comparison) *sequence {
 	q := &sequence{trace: x.Trace, comparison: x, runs: runs, headings: []string{runs.Label(0), runs.Label(1)}}
+	if judgesViolation := x.Divergence == nil && x.Runs.Broken[0]; judgesViolation {
+		q.cause = x.Trace.Cause
+	}
 	q.painter = stateview.Painter{Show: relevantFields(x.Trace, x.Runs), Brief: true}
 	q.add(storyboard.Of(runs.File, q.painter))
 	q.add(storyboard.OfOther(runs, q.painter))
@@ -109,7 +116,42 @@ func (q *sequence) scene(row contrast.Row) *scene {
 	default:
 		q.describeStep(s, row)
 	}
+	for i, line := range s.title {
+		s.title[i] = shortTitle(line)
+		if s.title[i] != line && row.From < row.To { // Only a single step has a description of its own.
+			s.caption = append(s.caption, view.Sentence(line))
+		}
+	}
 	return s
+}
+
+// clauseSeparator divides the clauses of a title or an outcome.
+const clauseSeparator = "; "
+
+// shortTitle returns the first clause of a title, and as many further clauses as fit on the line.
+func shortTitle(title string) string {
+	const maxWidth = 1050
+	for titleFont.width(title) > maxWidth && strings.Contains(title, clauseSeparator) {
+		title = title[:strings.LastIndex(title, clauseSeparator)]
+	}
+	return title
+}
+
+// ownClauses returns the clauses of an outcome that another outcome lacks, or else the whole outcome.
+// The clauses that name a record of the logs come first, so that a short title keeps them.
+func ownClauses(outcome, other string, logs []*stateview.Log) string {
+	var onRecords, rest []string
+	for clause := range strings.SplitSeq(outcome, clauseSeparator) {
+		isNamed := func(r stateview.Record) bool { return speaksOf(clause, view.Name(r.Text)) }
+		switch {
+		case slices.Contains(strings.Split(other, clauseSeparator), clause):
+		case slices.ContainsFunc(logs, func(log *stateview.Log) bool { return slices.ContainsFunc(log.Records, isNamed) }):
+			onRecords = append(onRecords, clause)
+		default:
+			rest = append(rest, clause)
+		}
+	}
+	return cmp.Or(strings.Join(append(onRecords, rest...), clauseSeparator), outcome)
 }
 
 // stateScene returns a scene with the pictures and the verdicts of a state, but without text.
@@ -238,7 +280,13 @@ func (q *sequence) withAssignments(title string, step int) string {
 
 // describeDifference puts the outcomes of a step into the title, and the title of the step in each run below its picture.
 func (q *sequence) describeDifference(s *scene, row contrast.Row, titles [2]string) {
-	outcomes := row.Outcomes
+	outcomes, effects := row.Outcomes, row.Outcomes[1]
+	for _, extra := range q.runs.Pairs[row.To].Extra {
+		effects = strings.TrimPrefix(effects, "first, "+extra.Title+clauseSeparator)
+	}
+	if effects != outcomes[0] { // The caption describes the extra steps.
+		outcomes[1] = effects
+	}
 	for run := range s.panels {
 		switch {
 		case contrast.IsPlaceholder(outcomes[run]) || outcomes[run] == titles[run]:
@@ -251,7 +299,8 @@ func (q *sequence) describeDifference(s *scene, row contrast.Row, titles [2]stri
 			s.panels[run].note = view.Sentence(titles[run])
 		}
 	}
-	s.title = q.contrasted(outcomes)
+	logs := logsOf(picturesOf([]*scene{s}))
+	s.title = q.contrasted([2]string{ownClauses(outcomes[0], outcomes[1], logs), ownClauses(outcomes[1], outcomes[0], logs)})
 	if outcomes[0] == outcomes[1] {
 		s.title = []string{outcomes[0] + " has different results"}
 	}
@@ -266,8 +315,8 @@ func (q *sequence) account(run, step int) (title string, caption []string) {
 		return q.runs.File.Title(step), eventCaption(&q.runs.File.Steps[step-1])
 	}
 	title, caption = q.trace.Steps[step].Title, eventCaption(&q.trace.File.Steps[step-1])
-	if cause := q.trace.Cause; step == cause.Step && cause.Text != "" {
-		caption = []string{"Cause: " + cause.Text}
+	if step == q.cause.Step && q.cause.Text != "" {
+		caption = []string{"Cause: " + q.cause.Text}
 	}
 	return title, caption
 }

@@ -3,10 +3,12 @@ package render
 import (
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
 	"mc/internal/test/testtier"
+	"mc/model"
 	"mc/model/view/stateview"
 	"mc/traces"
 )
@@ -79,5 +81,54 @@ func TestWrappedTextFitsAndKeepsItsLetters(t *testing.T) {
 	}
 	if got, want := labelFont.wrap("AlterPartition", width), []string{"Alter", "Partition"}; !slices.Equal(got, want) {
 		t.Errorf("got the lines %q, want %q", got, want)
+	}
+}
+
+func TestMessageLabelsAreInOrderBesideTheirArrows(t *testing.T) {
+	picture := &stateview.Picture{
+		Nodes:    []stateview.Node{{Name: "a"}, {Name: "b"}, {Name: "c"}},
+		Messages: []model.Arrow{{From: "c", To: "b", Text: "first"}, {From: "b", To: "a", Text: "second of three messages"}, {From: "a", To: "b", Text: "third"}},
+	}
+	p := &pen{}
+	layOutPictures([]*stateview.Picture{picture}, 600, 400).drawMessages(p, picture.Messages)
+	numbers := func(pattern string) (out []int) {
+		for _, match := range regexp.MustCompile(pattern).FindAllStringSubmatch(p.String(), -1) {
+			n, _ := strconv.Atoi(match[1]) // The pattern matches only digits.
+			out = append(out, n)
+		}
+		return out
+	}
+	tops := slices.Concat(numbers(`y="(\d+)">first`), numbers(`y="(\d+)">second`), numbers(`y="(\d+)">third`))
+	if len(tops) != 3 || !slices.IsSorted(tops) {
+		t.Errorf("the labels are at the heights %v", tops)
+	}
+	if arrows, labels := numbers(`H(\d+)V`), numbers(`<rect[^>]* x="(\d+)"`); slices.Max(arrows) >= slices.Min(labels) {
+		t.Errorf("the labels at %v cover the arrows at %v", labels, arrows)
+	}
+}
+
+func TestTitlesAreShort(t *testing.T) {
+	const brief = "b2 appends record m3; b2 commits record m3"
+	if got := shortTitle(brief + "; the producer gets the acknowledgment for m3"); got != brief {
+		t.Errorf("got the title %q, want %q", got, brief)
+	}
+	if got, want := ownClauses("b2 leaves the ISR; b3 is elected", "b3 is elected", nil), "b2 leaves the ISR"; got != want {
+		t.Errorf("got the outcome %q, want %q", got, want)
+	}
+}
+
+func TestBadgesAreNotCutOff(t *testing.T) {
+	p, text := &pen{}, "Cause, nothing changes after this step, not in the original"
+	if (pill{badPill, text}).draw(p, pillFont, slideWidth, 0); !strings.Contains(p.String(), ">"+text+"<") {
+		t.Errorf("the badge lacks a part of its text: %s", p.String())
+	}
+}
+
+func TestLastStepOfACounterexampleIsMarkedAsViolated(t *testing.T) {
+	f, _ := commits(t)
+	slides := writtenDeck(t, f, Options{})
+	isMarked := func(slide string) bool { return strings.Contains(slide, ">✕ violated<") }
+	if got, want := slices.IndexFunc(slides, isMarked), len(slides)-2; got != want {
+		t.Errorf("the first marked slide has the index %d, want %d", got, want)
 	}
 }

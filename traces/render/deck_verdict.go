@@ -23,6 +23,8 @@ func (q *sequence) mark(step int) pill {
 	if q.comparison != nil {
 		marks = q.comparison.Marks[step]
 	}
+	isOtherCause := func(mark string) bool { return mark == explanation.MarkCause && step != q.cause.Step }
+	marks = slices.DeleteFunc(slices.Clone(marks), isOtherCause)
 	kind := neutralPill
 	if slices.Contains(marks, explanation.MarkFix) {
 		kind, marks = goodPill, []string{"the fix acts here"}
@@ -32,20 +34,31 @@ func (q *sequence) mark(step int) pill {
 	return pill{kind, english.Capital(strings.Join(marks, ", "))}
 }
 
-// verdict judges one run after a step. At the end of a compared trace, it agrees with the verdict on the trace's property.
+// verdict judges one run after a step. At the end of a counterexample, it agrees with the verdict on the trace's property.
 func (q *sequence) verdict(run, step int) pill {
 	var beside []*stateview.Picture
 	for _, pictures := range q.pictures {
 		beside = append(beside, pictures[step])
 	}
 	records := recordVerdict(beside[run], beside)
-	if q.comparison == nil || step != q.end() || q.trace.File.Verdict != model.Violated {
+	violated := pill{lossPill, "✕ violated"}
+	if records.kind == lossPill {
+		violated = records
+	}
+	if q.comparison == nil {
+		f := cmp.Or(q.trace.File.Violation, q.trace.File)
+		violatesProperty := f.Verdict == model.Violated && !explanation.IsFailedScript(f)
+		if violatesProperty && step == len(f.Steps) {
+			return violated
+		}
 		return records
 	}
 	switch c := q.runs; {
-	case c.Broken[run] && records.kind != lossPill:
-		return pill{lossPill, "✕ violated"}
-	case c.Broken[run] || !c.Broken[1-run]:
+	case step != q.end() || q.trace.File.Verdict != model.Violated:
+		return records
+	case c.Broken[run]:
+		return violated
+	case !c.Broken[1-run]:
 		return records
 	case run == 1 && rejected(c) != "":
 		return pill{neutralPill, rejected(c)}
@@ -58,14 +71,19 @@ func (q *sequence) verdict(run, step int) pill {
 // recordVerdict returns the fate of the committed records, in the words of the page.
 // It mentions kept records or matching logs only if a picture beside this one differs.
 func recordVerdict(picture *stateview.Picture, beside []*stateview.Picture) pill {
+	const maxNamedRecords = 3
 	list := func(names []string) string {
 		if len(names) == 1 {
 			return fmt.Sprintf("record %s is", names[0])
+		} else if len(names) > maxNamedRecords {
+			return fmt.Sprintf("%d records are", len(names))
 		}
 		return fmt.Sprintf("records %s are", strings.Join(names, ", "))
 	}
 	lost := ""
-	if picture.Lost != nil {
+	if len(picture.Lost) > maxNamedRecords {
+		lost = fmt.Sprintf(", %d records lost", len(picture.Lost))
+	} else if picture.Lost != nil {
 		lost = ", " + strings.Join(picture.Lost, ", ") + " lost"
 	}
 	switch {

@@ -185,7 +185,7 @@ func (t *stage) drawCaptions(p *pen, texts [][]paragraph) {
 }
 
 func drawTitle(p *pen, s *scene) {
-	const middle, gap = cardTop / 2, 12
+	const middle, gap, leastPercent = cardTop / 2, 12, 72
 	left, right := slideMargin, slideWidth-slideMargin
 	if number := s.number(); number != "" {
 		const height = 44
@@ -197,7 +197,12 @@ func drawTitle(p *pen, s *scene) {
 	}
 	right -= s.mark.draw(p, pillFont, right, middle) + gap
 	box := textBox{x: left, y: 3, width: right - left, height: cardTop - 6, isCentered: true}
-	box.fill(p, paragraphs(titleFont, "", s.title...))
+	title := paragraphs(titleFont, "", s.title...)
+	percent := box.largestPercent(title)
+	for _, line := range title { // A line wraps only if it does not fit at the least size.
+		percent = min(percent, max(100*box.width/titleFont.width(line.text+" "), leastPercent))
+	}
+	box.draw(p, title, percent)
 	p.WriteString("\n")
 }
 

@@ -100,8 +100,9 @@ func leaderSymbol(p *pen, x, y int) {
 }
 
 func messageSymbol(p *pen, x, y int) {
-	drawArc(p, x, y+recordHeight, y, 36)
-	drawMessageLabel(p, []string{"message"}, x+18, y+11, wideRecord-18)
+	const indent = arrowReach + arrowSpacing
+	drawArrow(p, x, y+recordHeight, y, arrowReach)
+	drawMessageLabel(p, []string{"message"}, x+indent, y+11, wideRecord-indent)
 }
 
 // keySlide returns the slide that explains the symbols of some pictures. The lead says what a slide shows.

@@ -20,6 +20,8 @@ const (
 	maxRoleWidth   = 140 // of a replica's role and tags
 	leastFactWidth = 152
 	drawingLine    = 20 // the height of a line of the model's own picture
+	arrowReach     = 14 // from the rows to the first arrow
+	arrowSpacing   = 5  // from an arrow to the next arrow, or to the labels
 )
 
 var nameFont = font{16, true}
@@ -35,6 +37,7 @@ type pictureLayout struct {
 	percent       int // the scale
 	width, height int
 	rowWidth      int // The messages have the rest of the width.
+	messageWidth  int // of a label
 	rows          []row
 
 	discWidth, roleWidth int // of a replica
@@ -130,9 +133,13 @@ func (l *pictureLayout) replicaRow(node stateview.Node) (logTop, height int) {
 
 // arrange places the rows for the current width, and reports whether every picture fits a height.
 func (l *pictureLayout) arrange(pictures []*stateview.Picture, maxHeight int) bool {
-	l.rowWidth = l.width
-	if slices.ContainsFunc(pictures, func(p *stateview.Picture) bool { return len(p.Messages) > 0 }) {
-		l.rowWidth -= min(max(l.width/5, 126), 200)
+	arrows := 0
+	for _, picture := range pictures {
+		arrows = max(arrows, len(picture.Messages))
+	}
+	l.rowWidth, l.messageWidth = l.width, min(max(l.width*3/20, 102), 176)
+	if arrows > 0 {
+		l.rowWidth -= arrowReach + arrows*arrowSpacing + l.messageWidth
 	}
 	l.hasRoleAboveLog = false
 	besideLog := l.rowWidth - l.logAt() - l.log.width()
@@ -198,21 +205,22 @@ func (l *pictureLayout) nodeHeight(node stateview.Node) int {
 	return max(height, y+lines*chipHeight+3)
 }
 
-// messageLines wraps the label of a message.
-func (l *pictureLayout) messageLines(m model.Arrow) []string {
-	return labelFont.bold().wrap(m.Text, l.messageWidth()-2*chipPadding)
+// messageLines wraps the label of message i. If there are several messages, the label also names the ends of its arrow.
+func (l *pictureLayout) messageLines(messages []model.Arrow, i int) []string {
+	wrap := func(text string) []string { return labelFont.bold().wrap(text, l.messageWidth-2*chipPadding) }
+	m := messages[i]
+	if len(messages) > 1 && m.Text != "" {
+		return append(wrap(m.From+" → "+m.To), wrap(m.Text)...)
+	}
+	return wrap(m.Text)
 }
-
-func (l *pictureLayout) messageWidth() int { return l.width - l.rowWidth - 14 }
 
 // messageHeight includes the gap below the label.
-func (l *pictureLayout) messageHeight(m model.Arrow) int {
-	return len(l.messageLines(m))*labelFont.lineHeight() + 12
-}
+func messageHeight(lines []string) int { return len(lines)*labelFont.lineHeight() + 12 }
 
 func (l *pictureLayout) messagesHeight(messages []model.Arrow) (height int) {
-	for _, m := range messages {
-		height += l.messageHeight(m)
+	for i := range messages {
+		height += messageHeight(l.messageLines(messages, i))
 	}
 	return height
 }

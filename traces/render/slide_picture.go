@@ -3,7 +3,6 @@ package render
 // This file draws the cluster picture in SVG. The page draws the same description with picture.js of package stateview.
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
@@ -84,40 +83,29 @@ func drawDisc(p *pen, node stateview.Node, x, y, width int) {
 	}
 }
 
-// drawMessages draws each message as an arc beside the rows. The labels keep the order of their arcs.
+// drawMessages draws each message as an arrow beside the rows, with its label to the right of all arrows.
+// The labels, and the ends of the arrows on each row, follow the order of the messages from top to bottom.
 func (l *pictureLayout) drawMessages(p *pen, messages []model.Arrow) {
-	type label struct {
-		model.Arrow
-		top int
-	}
-	var labels []label
+	remaining, bottom := l.messagesHeight(messages), 0
 	for i, m := range messages {
 		sender, receiver := l.row(m.From), l.row(m.To)
 		if sender == nil || receiver == nil {
 			continue
 		}
-		spread := min(max(7*(len(messages)-1)-14*i, -14), 14)
-		from, to := sender.y+sender.height/2+spread, receiver.y+receiver.height/2+spread
-		drawArc(p, l.rowWidth, from, to, min(46+14*i, l.messageWidth()))
-		if m.Text != "" {
-			labels = append(labels, label{m, (from + to - l.messageHeight(m)) / 2})
+		end := func(r *row) int { return r.y + r.height*(i+1)/(len(messages)+1) }
+		drawArrow(p, l.rowWidth, end(sender), end(receiver), arrowReach+i*arrowSpacing)
+		if lines := l.messageLines(messages, i); lines != nil {
+			height := messageHeight(lines)
+			top := max(min((end(sender)+end(receiver)-height)/2, l.height-remaining), bottom)
+			drawMessageLabel(p, lines, l.width-l.messageWidth, top+2, l.messageWidth)
+			remaining, bottom = remaining-height, top+height
 		}
-	}
-	slices.SortStableFunc(labels, func(a, b label) int { return cmp.Compare(a.top, b.top) })
-	remaining, bottom := 0, 0
-	for _, x := range labels {
-		remaining += l.messageHeight(x.Arrow)
-	}
-	for _, x := range labels {
-		top, height := max(min(x.top, l.height-remaining), bottom), l.messageHeight(x.Arrow)
-		drawMessageLabel(p, l.messageLines(x.Arrow), l.width-l.messageWidth(), top+2, l.messageWidth())
-		remaining, bottom = remaining-height, top+height
 	}
 }
 
-// drawArc draws an arrow that leaves and meets the vertical line at x.
-func drawArc(p *pen, x, from, to, bulge int) {
-	fmt.Fprintf(p, `<path class="wire" d="M%d %dC%d %[2]d %[3]d %[4]d %[5]d %[4]d"/>`, x, from, x+bulge, to, x+7)
+// drawArrow draws an arrow that leaves and meets the vertical line at x.
+func drawArrow(p *pen, x, from, to, reach int) {
+	fmt.Fprintf(p, `<path class="wire" d="M%d %dH%dV%dH%d"/>`, x, from, x+reach, to, x+7)
 	fmt.Fprintf(p, `<path class="message" d="M%d %dl10-5.5v11z"/>`, x, to)
 }
 

@@ -209,14 +209,16 @@ const (
 )
 
 // draw draws the pill around a line, so that it ends at right. It returns the width of the pill.
+// A long text gets a smaller font, and is never cut off.
 func (x pill) draw(p *pen, f font, right, middle int) int {
 	if x.text == "" {
 		return 0
 	}
-	const maxTextWidth = 320
-	text, height := f.clip(x.text, maxTextWidth), f.size*17/10
-	width := f.width(text) + f.size*3/2
+	const maxTextWidth = 400
+	height := f.size * 17 / 10
+	f.size = max(min(f.size, f.size*maxTextWidth/f.width(x.text)), 1)
+	width := f.width(x.text) + f.size*3/2
 	p.rect("pill "+x.kind, right-width, middle-height/2, width, height, height/2)
-	p.write(f, "middle "+x.kind, right-width/2, middle+f.size*7/20, text)
+	p.write(f, "middle "+x.kind, right-width/2, middle+f.size*7/20, x.text)
 	return width
 }

@@ -56,7 +56,7 @@ func (t *talk) stepScenes(commands []resultpage.ScriptStep) []*scene {
 	scenes := t.scenes(x.Table.Rows, newFolding(x.Runs.File, x.Runs, commands))
 	if x.Rest != nil {
 		c := x.Rest.Runs
-		rest := newComparedSequence(&explanation.Comparison{Runs: c, Trace: explanation.OfTrace(c.File), Table: x.Rest.Table}, c.Recovered())
+		rest := newComparedSequence(&explanation.Comparison{Runs: c, Trace: explanation.OfTrace(c.File), Table: x.Rest.Table, Divergence: x.Divergence}, c.Recovered())
 		scenes = append(scenes, rest.scenes(x.Rest.Table.Rows, newFolding(c.File, c, commands))...)
 	}
 	return scenes
