@@ -27,14 +27,9 @@ func (b *Book) listedLinks(file, text string, notify func(string)) (all []Submis
 			fullest = answered
 		}
 	}
-	expected := len(fullest)
-	if assigned := exercisesOf(slices.Concat(submitted...)); header > 0 && len(linkColumns(rows)) > expected {
-		// The header has more columns of links than any row has answered.
-		fullest, expected = assigned, min(len(assigned), len(linkColumns(rows)))
-	}
 	for i, r := range rows {
 		all = append(all, submitted[i]...)
-		if reason := shortfall(submitted[i], fullest, expected); reason != "" {
+		if reason := shortfall(submitted[i], fullest); reason != "" {
 			all = append(all, Submission{Source: r.source(file), Err: fmt.Errorf("%s (%s:%d)", reason, file, r.line)})
 		}
 	}
@@ -56,9 +51,9 @@ func exercisesOf(submissions []Submission) (names []string) {
 	return names
 }
 
-// shortfall describes the answers that a row lacks if it must answer the expected number of the exercises, or returns "".
+// shortfall describes the answers that a row lacks in comparison with the exercises of the fullest row, or returns "".
 // A damaged link has its own error, and stands for one answer.
-func shortfall(submissions []Submission, exercises []string, expected int) string {
+func shortfall(submissions []Submission, fullest []string) string {
 	if len(submissions) == 0 {
 		return "the row has no link to an exercise"
 	}
@@ -68,11 +63,11 @@ func shortfall(submissions []Submission, exercises []string, expected int) strin
 			damaged++
 		}
 	}
-	if len(answered)+damaged >= expected {
+	if len(answered)+damaged >= len(fullest) {
 		return ""
 	}
-	missing := slices.DeleteFunc(slices.Clone(exercises), func(name string) bool { return slices.Contains(answered, name) })
-	return fmt.Sprintf("the row answers %d of %d exercises, and lacks %s", len(answered), expected, english.List(missing, "and"))
+	missing := slices.DeleteFunc(slices.Clone(fullest), func(name string) bool { return slices.Contains(answered, name) })
+	return fmt.Sprintf("the row answers %d of %d exercises, and lacks %s", len(answered), len(fullest), english.List(missing, "and"))
 }
 
 func (b *Book) submissionsOf(source string, links []string) (all []Submission) {

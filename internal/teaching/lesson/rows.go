@@ -16,8 +16,8 @@ import (
 
 // row is a record of a list that is not empty.
 type row struct {
-	line, endLine int
-	cells         []cell
+	line  int
+	cells []cell
 }
 
 // cell is a field of a record.
@@ -73,7 +73,7 @@ func (r row) label() string {
 }
 
 func appendRow(rows []row, line int, fields []string) []row {
-	r := row{line: line, endLine: line + strings.Count(strings.Join(fields, ""), "\n")}
+	r := row{line: line}
 	for _, field := range fields {
 		r.cells = append(r.cells, parseCell(field))
 	}
@@ -139,4 +139,36 @@ func readCSV(text string, separator rune) (rows []row, err error) {
 		line, _ := reader.FieldPos(0)
 		rows = appendRow(rows, line, fields)
 	}
+}
+
+// headerRows returns the number of rows up to and including the header. The header is the first row above
+// the first link that has text in every column of links. A later such row may belong to a student
+// who wrote text in place of a link, so it is never skipped. An address of another page does not count as text.
+func headerRows(rows []row, isSpreadsheet bool) int {
+	first := slices.IndexFunc(rows, func(r row) bool { return r.links() != nil })
+	if first < 0 {
+		return 0
+	}
+	var columns []int
+	hasBareLink := false
+	for _, r := range rows {
+		for i, c := range r.cells {
+			if c.links != nil {
+				columns, hasBareLink = collect.AppendNew(columns, i), hasBareLink || c.text == ""
+			}
+		}
+	}
+	isLineOfText := len(rows[first].cells) == 1 && rows[first].label() != ""
+	hasColumns := !isLineOfText && (isSpreadsheet || hasBareLink)
+	if !hasColumns {
+		return 0 // A title looks like the name of a student without a link.
+	}
+	return 1 + slices.IndexFunc(rows[:first], func(r row) bool { return r.fills(columns) })
+}
+
+// fills reports whether a row has text in all the columns.
+func (r row) fills(columns []int) bool {
+	return !slices.ContainsFunc(columns, func(column int) bool {
+		return column >= len(r.cells) || !hasText(anyLink.ReplaceAllString(r.cells[column].text, ""))
+	})
 }
