@@ -179,7 +179,7 @@ func TestEveryCommandObeysItsBudget(t *testing.T) {
 	}
 	endlessWorkspace(t)
 	others := slices.Concat(slices.Collect(maps.Values(otherCommands))...)
-	for _, node := range kong.Must(&commands{}, cmdbase.ProgramVariables(), kong.PostBuild(new(environment).ExpandHelp)).Model.Leaves(false) {
+	for _, node := range kong.Must(&commands{}, cmdbase.ProgramVariables(), kong.PostBuild(new(cmdbase.Environment).ExpandHelp)).Model.Leaves(false) {
 		command := node.Path()
 		c, evaluates := endlessCommands[command]
 		if evaluates == slices.Contains(others, command) {
