@@ -28,12 +28,12 @@ corpus_tests='^TestCorpus|^TestLibrary(Interfaces|Names)$|^TestPublished(Digests
 
 step() { printf '\n=== %s (%ss)\n' "$*" "$SECONDS"; }
 
-# build_cheaply omits debugging information and makes garbage collections rarer, unless the
-# caller has chosen otherwise. Scripts that call it share their compiled packages.
+# build_cheaply omits debugging information and heap profiles, and makes garbage collections rarer,
+# unless the caller has chosen otherwise. Scripts that call it share their compiled packages.
 # Do not add -trimpath, with which every module that imports mc compiles mc again.
 build_cheaply() {
 	GOFLAGS="-gcflags=all=-dwarf=false -ldflags=-w $(go env GOFLAGS)"
-	export GOFLAGS GOGC=${GOGC:-400}
+	export GOFLAGS GOGC=${GOGC:-400} GODEBUG=${GODEBUG:-memprofilerate=0}
 }
 
 # measure NAME COMMAND... runs a command, and saves its CPU time under a name.
