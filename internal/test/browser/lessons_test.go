@@ -75,7 +75,7 @@ func TestLessons(t *testing.T) {
 				addSteps("fetch: b2", "elect: b2", "elect: b1", "learn: b2", "elect: b2", "learn: b2")}},
 			{"kip-497", 3, []string{"maximal ISR {b1, b2}", "pending ISR change", "AlterPartition"}, []solution{
 				replaceEach("__", "1", "1", "3")}},
-			{"kip-966", 4, []string{"{b1, b3} ELR {}", "ELR {} → {b3}"}, []solution{
+			{"kip-966", 5, []string{"{b1, b3} ELR {}", "ELR {} → {b3}"}, []solution{
 				addSteps("fence: b2", "fence: b3", "crash: b1", "restart: b1", "learn: b1"),
 				replaceEach("min_insync_replicas: 2", "min_insync_replicas: 3")}},
 		} {
