@@ -109,7 +109,7 @@ func TestTracesDoNotStoreTheWorkingDirectory(t *testing.T) {
 		}
 		runLine(t, judge.OK, "replay "+file)
 	}
-	if got := cmdbase.RelativeDir(filepath.FromSlash("/tmp/out"), filepath.FromSlash("/home/project")); got != "" {
+	if got := cmdbase.RelativeDir(filepath.FromSlash("/elsewhere/out"), filepath.FromSlash("/project")); got != "" {
 		t.Errorf("a trace outside the project refers to %s", got)
 	}
 }
