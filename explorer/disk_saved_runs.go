@@ -147,7 +147,9 @@ func Discard(dir string) (*Discarded, error) {
 	if err != nil {
 		return nil, fmt.Errorf("the run directory cannot be read: %w", err)
 	}
-	if !there.Manifest && len(there.Files) == 0 && (len(there.Leftovers) == 0 || !there.Locked) {
+	hasRunFiles := there.Manifest || len(there.Files) > 0
+	hasOwnLeftovers := len(there.Leftovers) > 0 && there.Locked
+	if !hasRunFiles && !hasOwnLeftovers {
 		return nil, &NothingToResume{dir}
 	}
 	unlock, err := lock(dir, func(string) {})

@@ -75,7 +75,8 @@ func (c *replayCommand) replay(ctx context.Context, env *environment) (*walk, er
 	}
 	req := load.Request{Overrides: c.Overrides(), Runtime: c.Runtime(), Search: c.Search()}
 	req.Set = c.Set
-	loader, changed := env.Loader(req), c.compares() || req.ChangesCheck() || c.Strict || c.Expect != ""
+	loader := env.Loader(req)
+	changed := c.compares() || req.ChangesCheck() || c.Strict || c.Expect != ""
 	if err := loader.RefuseModeAsVersion(); err != nil {
 		return nil, exit.Usage("%v", err)
 	}

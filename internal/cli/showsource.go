@@ -14,7 +14,9 @@ import (
 // printSource prints a built-in file. It ignores files on disk, so that the output
 // can be redirected to a file of the same name.
 func (c *showCommand) printSource(env *environment) error {
-	if c.Format != "" || c.Minimize || c.LimitFlags != (cmdbase.LimitFlags{}) || c.Alone || c.selectsSteps() || len(c.Watch) > 0 || c.compares() {
+	changesDisplay := c.Format != "" || c.Alone || c.selectsSteps() || len(c.Watch) > 0
+	needsModel := c.Minimize || c.compares() || c.LimitFlags != (cmdbase.LimitFlags{})
+	if changesDisplay || needsModel {
 		return exit.Usage("--source prints a file unchanged; remove every other flag except -o")
 	}
 	file, ok := env.Path(c.Trace)

@@ -378,7 +378,10 @@ func Included(e *registry.Entry, set map[string]string) (tickets []string) {
 		has, lacks := false, false
 		for _, c := range constants {
 			value, _ := variants.Cell(v.Name, c.Name)
-			if c.NotThere || value == model.NotApplicable || !slices.Contains(references(c.Ref), v.Ref) || value != c.Prevents.By && len(c.Choices) <= 2 {
+			applies := !c.NotThere && value != model.NotApplicable
+			belongsToVersion := slices.Contains(references(c.Ref), v.Ref)
+			mayBeFix := value == c.Prevents.By || len(c.Choices) > 2
+			if !applies || !belongsToVersion || !mayBeFix {
 				continue
 			}
 			if values[c.Name] == value || Superseded(variants, c, value, values[c.Name]) {

@@ -14,7 +14,10 @@ import (
 // The error is a *traces.Divergence if the model no longer produces them.
 func ByStates(entry *registry.Entry, f *traces.File) (*report.Outcome, error) {
 	r, err := entry.Replay(f)
-	if d, ok := errors.AsType[*traces.Divergence](err); ok && d.Kind == traces.NotViolated || err == nil && !r.Broken {
+	d, diverges := errors.AsType[*traces.Divergence](err)
+	violationIsGone := diverges && d.Kind == traces.NotViolated
+	replaysWithoutViolation := err == nil && !r.Broken
+	if violationIsGone || replaysWithoutViolation {
 		return Passed(f, ""), nil
 	} else if err != nil {
 		return nil, err

@@ -39,7 +39,9 @@ func (c *Command) validateTargets(env *cmdbase.Environment, targets []load.Targe
 		if err := load.RequireGoModel(t.Spec, "--widen", "raise their constants with --set"); err != nil && c.Widen {
 			return err
 		}
-		if o := c.Asked.Search; t.Proof != nil && len(targets) == 1 && (o.Dir != "" || o.Coverage) {
+		isSingleProof := t.Proof != nil && len(targets) == 1
+		needsSearch := c.Asked.Search.Dir != "" || c.Asked.Search.Coverage
+		if isSingleProof && needsSearch {
 			return exit.Usage("--dir and --coverage apply only to searches, but %s is a proof; remove the flag", t.Spec.Name)
 		}
 		if t.IsQuestion() && c.Widen {

@@ -49,7 +49,8 @@ func CanReadBack(file string) bool { return FormatOf(file).ReadsBack && !outfile
 
 // IsDirectory reports whether a name ends in a separator or is that of an existing directory.
 func IsDirectory(name string) bool {
-	return name != "" && os.IsPathSeparator(name[len(name)-1]) || name != outfile.Dash && filetree.IsDir(name)
+	endsInSeparator := name != "" && os.IsPathSeparator(name[len(name)-1])
+	return endsInSeparator || name != outfile.Dash && filetree.IsDir(name)
 }
 
 // SuiteOutputs are the outputs of a command that takes several specs.
